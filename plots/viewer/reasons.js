@@ -828,7 +828,7 @@ function reasonText(run, reason, violation) {
     }
 }
 
-/* "nodes 0 and 1", "nodes 2 and 3" */
+/* "nodes 0 and 1, and nodes 2 and 3" */
 function groupsInWords(run, groups) {
     const all = [...new Set(groups)].map((group) => nodesInWords(run, groups.flatMap((g, node) => (g === group ? [node] : []))));
     const first = all.slice(0, -1);

@@ -536,7 +536,8 @@ static int64_t last_time(const faults *f, uint32_t i, int64_t limit)
     return t->times > 0 && last <= until ? last : -1;
 }
 
-enum { ONLY_ACTING = 1 << 30 /* beside the bits of kinds: see action_can_act() */ };
+/* Bits for the `kinds` of last_of(). ONLY_ACTING leaves out each call() that only watches. */
+enum { ALL_KINDS = (1 << 30) - 1, ONLY_ACTING = 1 << 30 };
 
 /* Time of the last planned fault whose action is one of `kinds` (bits), or of its end. The faults
  * that have begun are over at the time `over`, perhaps earlier than planned. */
@@ -608,7 +609,7 @@ static int64_t last_planned(const faults *f, uint32_t kinds)
 
 int64_t faults_last_planned(const faults *f)
 {
-    return last_planned(f, ONLY_ACTING - 1);
+    return last_planned(f, ALL_KINDS);
 }
 
 static int64_t last_with_ends(const faults *f, uint32_t kinds)
@@ -619,12 +620,12 @@ static int64_t last_with_ends(const faults *f, uint32_t kinds)
 
 int64_t faults_last(const faults *f)
 {
-    return last_with_ends(f, ONLY_ACTING - 1);
+    return last_with_ends(f, ALL_KINDS);
 }
 
 int64_t faults_last_change(const faults *f)
 {
-    return last_with_ends(f, UINT32_MAX);
+    return last_with_ends(f, ALL_KINDS | ONLY_ACTING);
 }
 
 int64_t faults_last_request(const faults *f)
@@ -713,7 +714,8 @@ bool faults_begin_between(const faults *f, int64_t from, int64_t until)
     for (uint32_t i = 0; i < f->config.fault_count && !begins; i++) {
         const fault *t = &f->config.faults[i];
         begins = t->line > 0 && t->trigger != TRIGGER_WHEN && !action_only_repairs(&t->action) &&
-                 begins_after(f, i, from, INT64_MAX) && fault_first_time(f, i) <= until;
+                 action_can_act(f, &t->action) && begins_after(f, i, from, INT64_MAX) &&
+                 fault_first_time(f, i) <= until;
     }
     return begins;
 }

@@ -264,7 +264,8 @@ int faults_request_line(const faults *f, const record *request);
  * node that is down? A repeated fault counts only before its first time. So does a when() or a
  * rule, if a record has matched its pattern after the time `recently`. */
 bool faults_follow(const faults *f, int64_t from, int64_t recently);
-/* Does a fault of the scenario begin at a given time in (from, until]? Repairs do not count. */
+/* Does a fault of the scenario begin at a given time in (from, until]? Repairs do not count, nor
+ * does a call() that only watches. */
 bool faults_begin_between(const faults *f, int64_t from, int64_t until);
 /* Does a fault that faults_follow() means end this process? */
 bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_t node,

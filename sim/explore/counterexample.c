@@ -457,8 +457,8 @@ static char *comment_of(const exploration *x, const scenario *s, uint32_t attemp
     explore_append_steps(x, "-- ", false, out);
     if (counterexample_is_tie(x)) {
         g_string_append(
-            out, "--\n-- The order of two events at the last instant decides. To show the overlap, "
-                 "a client\n"
+            out, "--\n"
+                 "-- The order of two events at the last instant decides. To show it, a client\n"
                  "-- holds the resource longer here, so test a repair with `dasim explore`.\n");
     }
     g_free(question);

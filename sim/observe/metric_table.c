@@ -319,9 +319,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "from the moment when the live nodes start or disagree about the leader until they agree, "
      "with the time in which they wait for a timeout; if none has named a leader yet, from the "
      "first ELECT or CAMPAIGN (for a log, only if it precedes all messages), or from the first "
-     "message of an election "
-     "that has only waited "
-     "since its start; if all nodes are down, it begins again when one starts",
+     "message of an election that has only waited since its start; if all nodes are down, it "
+     "begins again when one starts",
      DURATION, LESS, .read = time_to_agree},
     {"not_agreed", "lasting disagreements",
      "1 if the live nodes do not name the same live leader at the end of the run; the time to "
