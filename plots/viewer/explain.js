@@ -389,6 +389,10 @@ function otherCauses(reasons, best) {
 const isUnknownToSimulator = (run, { fault, m }) =>
     !fault && (m === undefined || run.kind[run.messageEnd[m]] === KIND.RECEIVE);
 
+/* Do these words of the simulator name the changed message of this reason? */
+const isSameChange = (run, { kind, index }, words) => kind === 'changed' &&
+    words.startsWith(`the ${run.what[run.whatOf[index]].label} from node ${run.node[index]} to node ${run.peer[index]} arrived changed`);
+
 /* A property of elections can blame an old fault, although a node is paused at the violation. Returns at most one text. */
 function unnamedPause(violation, reasons) {
     const isCurrent = ({ kind, fault }) => kind === 'pause' && fault.from <= violation.index && (fault.lasts || fault.to >= violation.index);
@@ -408,7 +412,7 @@ function causesOf(run, violation, reasons) {
     const text = cause.replace(/^possible cause: /, '');
     const rest = [...others.split(/(?:^|; )also possible: /).filter(Boolean), ...unnamedPause(violation, reasons)];
     if (!blamed && found && isUnknownToSimulator(run, found)) {
-        return [found, [text, ...rest]];
+        return [found, [text, ...rest].filter((words) => !isSameChange(run, found, words))];
     }
     const isFound = blamed > 0 && indexOfRecord(run, blamed) >= 0 && found?.weight >= WEIGHTS.named;
     return [isFound ? found : { text, number: blamed ?? 0 }, rest];

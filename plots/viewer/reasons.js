@@ -20,6 +20,7 @@
  * - One run cannot show whether a recovery or an unusual message is the cause, so the page names both.
  * - If the best reason is old, the page also names a fault or a loss from just before the violation.
  * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
+ * - A crash between the messages of a handler comes before a slow message, if the last one that was sent has led to the violation.
  * - A fault counts if it is in the causal past of the violation, or kept such a message away. A pause must have delayed something.
  * - A crash, pause or lost message that the property itself names comes first. So does the crash in which a node
  *   has forgotten the request that is granted later, and a crash whose recovery is the violation.
@@ -32,7 +33,7 @@
  */
 
 /* How much each kind of reason explains: the highest one is named. */
-const WEIGHTS = { named: 200, suspicion: 110, changed: 95, twice: 95, clock: 94, late: 90, overtaken: 90, violation: 88, dropped: 85, pause: 80, partition: 72, cut: 70, crash: 60, usualDrift: 50, inFlight: 40 };
+const WEIGHTS = { named: 200, suspicion: 110, cutSends: 105, changed: 95, twice: 95, clock: 94, late: 90, overtaken: 90, violation: 88, dropped: 85, pause: 80, partition: 72, cut: 70, crash: 60, usualDrift: 50, inFlight: 40 };
 const SAME_RATE = 0.1; /* rates of a clock that differ by at most this share are one drift */
 const USUAL_DRIFT = 1e6; /* ppb; a real clock has less, also while it is synchronised */
 
@@ -224,10 +225,17 @@ function isIdlePause(run, { what, node, to, lasts }) {
     return next !== undefined && run.at[next] > run.at[to] && (run.kind[next] === KIND.REQUEST || hasNoServiceTime());
 }
 
+/* Has the node crashed within a handler, after a message that is in the causal past of a violation of safety? Then its
+ * further messages are missing, although no record shows a loss. */
+function cutsSends(run, scene, { what, node, from }) {
+    const last = from - 1, isInHandler = what === 'down' && run.kind[last] === KIND.SEND && run.cause[from] >= 0 && run.cause[last] === run.cause[from];
+    return isInHandler && !scene.isLasting && run.node[last] === node && last <= scene.reach[node];
+}
+
 /* Can the fault have influenced the violation? A node that had done nothing before it crashed has lost nothing. */
 function matters(run, scene, fault) {
     const { reach, nodes } = scene, { node, what, from } = fault;
-    if (isNamedBy(run, scene.named, fault) || keepsAway(run, scene, fault)) {
+    if (isNamedBy(run, scene.named, fault) || keepsAway(run, scene, fault) || cutsSends(run, scene, fault)) {
         return true;
     }
     if (node < 0 || what === 'cut' || (what === 'down' && run.ordinal[from] <= 2) || isIdlePause(run, fault)) {
@@ -449,7 +457,7 @@ function weightOf(run, scene, fault) {
     const endsInViolation = fault.what === 'down' && !fault.lasts && fault.to === scene.named;
     const named = endsInViolation || isNamedBy(run, scene.named, fault) ? WEIGHTS.named : 0;
     switch (fault.what) {
-    case 'down': return named + WEIGHTS.crash + (isParty && isOver ? 15 : 0) + (isOver ? lossOfStorage(run, fault) : 0) + (forgetsHolder(run, scene, fault) ? 0.25 : 0);
+    case 'down': return named + (cutsSends(run, scene, fault) ? WEIGHTS.cutSends : WEIGHTS.crash) + (isParty && isOver ? 15 : 0) + (isOver ? lossOfStorage(run, fault) : 0) + (forgetsHolder(run, scene, fault) ? 0.25 : 0);
     case 'paused': return named + WEIGHTS.pause + (heldBetween(run, fault) ? 2 : isParty ? -10 : -20);
     default: return named + WEIGHTS[fault.what] - (isOver ? 15 : 0) + (separates(fault, scene.nodes) ? (isOver ? 8 : 30) : 0);
     }

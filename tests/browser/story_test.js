@@ -91,6 +91,8 @@ const CAUSES = {
     variable_first: /^n is 3 but N is 4\./,
     two_cycles: /^Nodes 1, 2, 3 and 4 wait in separate cycles forever/,
     two_stuck_processes: /from 50\.0 ms on, it cannot continue/,
+    crash_between_sends: /Before that, node 0 crashed at/,
+    changed_once: /was changed on its way\.$/,
     two_times: /^Node 0 hears at 1\.00 ms, node 1 at 2\.00 ms\./,
     cut_and_pauses: /At the end of the run, node 1 is still paused, node 2 is still paused\.$/,
     two_copies: /Another possible cause: REQUEST .* twice, the second time at 31\.0 ms\.$/,

@@ -2720,7 +2720,7 @@ Test (explanations, final_reads_cancel_no_fault_that_can_violate_safety) {
 }
 
 Test (explanations, a_call_that_only_watches_postpones_no_final_read) {
-    expect_words(GOSSIP("no_creation", "at('20s', call(function() end))"), "ended at 10.0 s", true);
+    expect_words(GOSSIP("no_creation", "at('20s', call(function() end))"), "did not happen", true);
 }
 
 Test (explanations, a_repair_that_the_end_of_the_clients_has_cancelled_can_still_come) {
