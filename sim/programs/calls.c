@@ -353,14 +353,40 @@ static bool has_sets(const system_call *c)
 #endif
 }
 
-/* Makes the call without waiting. */
+/* The address of the signals that the call blocks while it waits; 0: those of its thread. */
+static uint64_t mask_of_call(const thread *t)
+{
+    uint64_t address = 0;
+    switch (t->call.number) {
+    case SYS_rt_sigsuspend:
+        return t->call.arguments[0];
+    case SYS_ppoll:
+        return t->call.arguments[3];
+    case SYS_epoll_pwait:
+#ifdef SYS_epoll_pwait2
+    case SYS_epoll_pwait2:
+#endif
+        return t->call.arguments[4];
+    case SYS_pselect6: /* its last argument points to the address and the size */
+        return t->call.arguments[5] &&
+                       memory_read(t->id, t->call.arguments[5], &address, sizeof address)
+                   ? address
+                   : 0;
+    default:
+        return 0;
+    }
+}
+
+/* Makes the call without waiting. But with a timeout of 0, epoll_pwait() takes no signal that only
+ * its own mask allows; with a longer one, a pending signal ends it immediately. */
 static void try_call(thread *t, const struct repeated_call *r)
 {
-    const struct timespec none = {0};
-    uint64_t value = r->form == WITH_FLAG ? t->call.arguments[r->argument] | WNOHANG : 0;
+    const int64_t ms = t->is_interrupted && mask_of_call(t) != 0;
+    const struct timespec timeout = to_timespec(ms * millisecond);
+    uint64_t value = r->form == WITH_FLAG ? t->call.arguments[r->argument] | WNOHANG : (uint64_t)ms;
     if (r->form == AS_TIMESPEC || r->form == AS_TIMEVAL) {
         value = registers_free_address(t->id);
-        memory_write(t->id, value, &none, sizeof none);
+        memory_write(t->id, value, &timeout, sizeof timeout);
     }
     registers_set_argument(t->id, r->argument, value);
     t->tried = t->program->steps;
@@ -384,8 +410,8 @@ static void begin_repeated(thread *t, const system_call *c, const struct repeate
         if (has_sets(c)) {
             copy_sets(t, false);
         }
-    }
-    if (t->is_interrupted) {
+        t->program->has_signals |= mask_of_call(t) != 0;    /* one that was blocked until now */
+    } else if (t->is_interrupted || mask_of_call(t) != 0) { /* see repeat_call() */
         registers_block(t->id, t->blocked);
     }
     try_call(t, r);
@@ -454,8 +480,13 @@ void call_ends(thread *t)
     }
 }
 
+/* No handler may run before the call: its result comes first, or its mask blocks the signal. */
 static void repeat_call(thread *t)
 {
+    if (t->is_interrupted || mask_of_call(t) != 0) {
+        t->blocked = registers_blocked(t->id);
+        registers_block(t->id, UINT64_MAX);
+    }
     if (has_sets(&t->call)) {
         copy_sets(t, true);
     }
@@ -702,15 +733,14 @@ bool call_interrupt(thread *t)
     if (t->wait == WAIT_LOOK || t->wait == WAIT_CHILD || t->wait == WAIT_WATCH) {
         return false;
     }
-    t->blocked = registers_blocked(t->id);
-    if (t->call.number == SYS_rt_sigsuspend) {
-        memory_read(t->id, t->call.arguments[0], &t->blocked, sizeof t->blocked);
+    uint64_t blocked = registers_blocked(t->id);
+    if (mask_of_call(t) != 0) {
+        memory_read(t->id, mask_of_call(t), &blocked, sizeof blocked);
     }
-    if (!status_has_signal(t->id, t->blocked)) {
+    if (!status_has_signal(t->id, blocked)) {
         return false;
     }
-    if (t->wait == WAIT_CALL) { /* a result comes first, so the handler must not run yet */
-        registers_block(t->id, UINT64_MAX);
+    if (t->wait == WAIT_CALL) {
         t->is_interrupted = true;
         repeat_call(t);
     } else if (call_resume(t)) {
