@@ -313,8 +313,9 @@ const command command_check_trace = {
     .options = options,
     .more = "Verdicts, digest and exit status are those of the recorded run. But in a trace\n"
             "with --no-state, properties that read the states of nodes are inconclusive, so\n"
-            "the exit status can be 3. If the trace is incomplete, damaged or changed, it is\n"
-            "4. If a signal has ended only the checks of the run, the new verdicts decide.\n"
+            "the exit status can be 3. So it can if a property reads a variable of on().\n"
+            "If the trace is incomplete, damaged or changed, it is 4. If a signal has ended\n"
+            "only the checks of the run, the new verdicts decide.\n"
             "If the scenario defines properties, its modules must be there, too: see\n"
             "--plugin-path.",
     .run = run,

@@ -41,7 +41,7 @@ typedef struct thread {
     uint32_t value;
     bool repeats;        /* WAIT_CALL: the same call is made again */
     bool is_interrupted; /* WAIT_CALL: ... for the last time, because of a signal */
-    uint64_t blocked;    /* its blocked signals before that */
+    uint64_t blocked;    /* its blocked signals before the call is made again */
     uint64_t tried;      /* WAIT_CALL, WAIT_WATCH: `steps` of the program at that time */
     int64_t ahead;       /* WAIT_WATCH: by this time, its clock is fast */
     bool watches, slept; /* it is the thread that watches; it has slept before */

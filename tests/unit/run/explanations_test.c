@@ -2780,30 +2780,6 @@ Test (explanations, late_messages_that_count_have_bytes) {
                  "\"bytes_sent\":192", true);
 }
 
-static digest_value digest_of_scenario(const char *text)
-{
-    outcome o = perform(text, 4, NULL);
-    const digest_value found = o.result->digest;
-    outcome_clear(&o);
-    return found;
-}
-
-#define PAUSES_AT_RANDOM                                                                           \
-    "on('GRANT', function(e) act(pause(e.node, { lasts = math.random(1000) * us })) "              \
-    "end) " LOCK_WITH("")
-
-Test (explanations, a_function_that_draws_nothing_changes_no_draw_of_a_later_one) {
-    const digest_value alone = digest_of_scenario(PAUSES_AT_RANDOM);
-    cr_expect_eq(
-        digest_of_scenario("on('GRANT', function() return math.abs(1) end) " PAUSES_AT_RANDOM).low,
-        alone.low);
-    cr_expect_neq(
-        digest_of_scenario(
-            "local draw = math.random on('GRANT', function() draw() end) " PAUSES_AT_RANDOM)
-            .low,
-        alone.low);
-}
-
 Test (explanations, a_call_that_only_watches_makes_no_settle_too_short) {
     expect_words(
         "property('ends', 'it ends', function() return 'it does not' end) "

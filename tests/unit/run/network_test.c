@@ -107,6 +107,18 @@ Test (network, random_numbers_of_a_watching_function_change_no_others) {
     cr_expect(memcmp(&alone, &watched, sizeof alone) == 0);
 }
 
+#define PAUSES_AT_RANDOM                                                                           \
+    "on('GRANT', function(e) act(pause(e.node, { lasts = math.random(1000) * us })) end)"
+
+Test (network, a_function_that_draws_nothing_changes_no_draw_of_a_later_one) {
+    const uint64_t alone = draw_with(PAUSES_AT_RANDOM).low;
+    cr_expect_eq(draw_with("on('GRANT', function() math.abs(1) end) " PAUSES_AT_RANDOM).low, alone);
+    cr_expect_neq(
+        draw_with("local draw = math.random on('GRANT', function() draw() end) " PAUSES_AT_RANDOM)
+            .low,
+        alone);
+}
+
 /* At 1 s, three nodes send a text to each other. The notes name the links that work. */
 static void expect_working_links(const char *planned, const char *expected)
 {
