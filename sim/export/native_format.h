@@ -3,12 +3,15 @@
 #ifndef DASIM_EXPORT_NATIVE_FORMAT_H
 #define DASIM_EXPORT_NATIVE_FORMAT_H
 
+#include "base/digest.h"
 #include "export/native_bytes.h"
 #include "kernel/world.h"
 
-#define NATIVE_MAGIC "dasim trace 9\n\0\0" /* 16 bytes, its NUL included */
-#define NATIVE_OLDEST '7' /* from this version on, traces differ only in the parts of their end */
-#define FRAME_MAGIC 0x46525444u /* "DTRF" */
+#define NATIVE_MAGIC "dasim trace 10\n\0" /* 16 bytes; it names NATIVE_NEWEST */
+#define FRAME_MAGIC 0x46525444u           /* "DTRF" */
+
+/* Versions. Their traces differ only in the parts of their end, and in the chain of checksums. */
+enum { NATIVE_OLDEST = 7, NATIVE_CHAINED = 10, NATIVE_NEWEST = 10 };
 
 enum {
     MAGIC_SIZE = 16,
@@ -28,10 +31,21 @@ typedef struct frame_header {
     uint32_t raw, packed; /* bytes of the contents before and after compression */
     uint64_t first;       /* number of the first record */
     uint32_t count;       /* of records */
-    uint32_t unused;
+    uint32_t previous;    /* low half of the checksum of the previous frame; 0 in the head */
 } frame_header;
 
 _Static_assert(sizeof(frame_header) == FRAME_HEADER, "frame_header is copied to the file");
+
+/* `frame` is a header, followed by the compressed contents. Chains it to the frame with the
+ * checksum `previous` (0: none), and returns its own checksum. */
+static inline uint64_t frame_seal(unsigned char *frame, uint64_t previous)
+{
+    frame_header header;
+    memcpy(&header, frame, sizeof header);
+    header.previous = (uint32_t)previous;
+    memcpy(frame, &header, sizeof header);
+    return digest_of(frame, FRAME_HEADER + (size_t)header.packed).low;
+}
 
 /* The columns of a frame of records, in their order. */
 typedef enum column {

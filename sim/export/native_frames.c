@@ -1,12 +1,11 @@
 /*
- * There are no gaps between frames, nor between the numbers of their records. The first frame that
- * breaks this rule, or has a wrong checksum, ends the valid part of the trace.
+ * There are no gaps between frames, nor between the numbers of their records, and each frame names
+ * the checksum of the frame before it. The first frame that breaks these rules, or has a wrong
+ * checksum itself, ends the valid part of the trace.
  */
 #include "export/native_frames.h"
 
 #include "export/native.h"
-
-#include "base/digest.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -38,18 +37,11 @@ static void blame(frames *f, uint64_t first, uint32_t count, const char *how)
 static bool is_sound(const frames *f, const frame_header *h)
 {
     bool is_records = h->kind == FRAME_OF_RECORDS;
-    return h->magic == FRAME_MAGIC && h->unused == 0 && h->raw <= FRAME_RAW_MAX &&
+    return h->magic == FRAME_MAGIC && h->raw <= FRAME_RAW_MAX &&
            (f->all->len == 0 ? h->kind == FRAME_HEAD
                              : h->kind > FRAME_HEAD && h->kind <= FRAME_LOCKS) &&
            (is_records ? h->count <= FRAME_RECORDS : h->count == 0) &&
            h->first == (f->all->len == 0 ? 0 : next_record(f));
-}
-
-static bool is_intact(const unsigned char *at, size_t size)
-{
-    uint64_t checksum;
-    memcpy(&checksum, at + size, sizeof checksum);
-    return digest_of(at, size).low == checksum;
 }
 
 /* Adds the frame at `at`. Returns its size; 0 if it is invalid. */
@@ -73,14 +65,21 @@ static size_t take_frame(frames *f, const unsigned char *at, size_t left)
         blame(f, next_record(f), count, "is cut off");
         return 0;
     }
-    if (!is_intact(at, FRAME_HEADER + next.header.packed)) {
+    const size_t size = FRAME_HEADER + (size_t)next.header.packed;
+    const uint64_t checksum = digest_of(at, size).low;
+    if (memcmp(&checksum, at + size, FRAME_CHECKSUM) != 0) {
         blame(f, next_record(f), count, "is damaged");
         return 0;
     }
+    if (next.header.previous != (f->version >= NATIVE_CHAINED ? (uint32_t)f->checksum : 0)) {
+        blame(f, next_record(f), count, "is from another trace, or a frame before it is missing");
+        return 0;
+    }
+    f->checksum = checksum;
     g_array_append_val(f->all, next);
     f->records += count;
     f->has_end = next.header.kind == FRAME_END;
-    return FRAME_HEADER + (size_t)next.header.packed + FRAME_CHECKSUM;
+    return size + FRAME_CHECKSUM;
 }
 
 static void take_all(frames *f, const unsigned char *at, size_t left)
@@ -145,24 +144,26 @@ static bool read_file(frames *f, const char *file, GError **error)
 enum { NAME_SIZE = sizeof "dasim trace " - 1, VERSION_DIGITS_MAX = 9 };
 
 /* `bytes` are at least MAGIC_SIZE, and begin with the name of the format. */
-static bool check_version(const char *file, const char *bytes, size_t size, GError **error)
+static bool read_version(frames *f, const char *file, const char *bytes, size_t size,
+                         GError **error)
 {
-    const char *version = bytes + NAME_SIZE, newest = NATIVE_MAGIC[NAME_SIZE];
+    const char *version = bytes + NAME_SIZE;
     size_t digits = 0;
     while (digits < VERSION_DIGITS_MAX && NAME_SIZE + digits + 1 < size &&
            g_ascii_isdigit(version[digits])) {
-        digits++;
+        f->version = f->version * 10 + (unsigned)g_ascii_digit_value(version[digits++]);
     }
-    const bool is_known = digits == 1 && *version >= NATIVE_OLDEST && *version <= newest;
-    const size_t rest = NAME_SIZE + 1;
-    if (is_known && memcmp(bytes + rest, &NATIVE_MAGIC[rest], MAGIC_SIZE - rest) == 0) {
+    const bool is_known = f->version >= NATIVE_OLDEST && f->version <= NATIVE_NEWEST;
+    char magic[2 * MAGIC_SIZE] = "";
+    snprintf(magic, sizeof magic, "%.*s%u\n", NAME_SIZE, NATIVE_MAGIC, f->version);
+    if (is_known && memcmp(bytes, magic, MAGIC_SIZE) == 0) {
         return true;
     }
     if (!is_known && digits > 0 && version[digits] == '\n') {
         g_set_error(error, NATIVE_ERROR, NATIVE_ERROR_BAD,
-                    "%s: this trace has version %.*s; this dasim reads versions %c to %c. "
+                    "%s: this trace has version %u; this dasim reads versions %d to %d. "
                     "Record the run again",
-                    file, (int)digits, version, NATIVE_OLDEST, newest);
+                    file, f->version, NATIVE_OLDEST, NATIVE_NEWEST);
     } else {
         g_set_error(error, NATIVE_ERROR, NATIVE_ERROR_UNREADABLE, "%s: the trace is damaged%s",
                     file,
@@ -191,7 +192,7 @@ bool frames_open(frames *f, const char *file, GError **error)
                     size == 0 ? "empty" : "not a trace");
         return false;
     }
-    if (!check_version(file, bytes, size, error)) {
+    if (!read_version(f, file, bytes, size, error)) {
         return false;
     }
     take_all(f, (const unsigned char *)bytes + MAGIC_SIZE, size - MAGIC_SIZE);

@@ -16,6 +16,8 @@ typedef struct frames {
     GArray *all; /* frame: all valid frames before the first damaged one */
     char *fault; /* describes the damage; NULL: none */
     uint64_t records;
+    uint64_t checksum; /* of the last frame that was read */
+    unsigned version;
     bool has_end;
     struct ZSTD_DCtx_s *decompressor;
 } frames;

@@ -8,7 +8,6 @@
 #include "export/native_head.h"
 #include "export/native_locks.h"
 
-#include "base/digest.h"
 #include "base/hints.h"
 #include "base/thread.h"
 
@@ -44,7 +43,8 @@ typedef struct native_writer {
     FILE *file;
     blob packed;
     ZSTD_CCtx *compressor;
-    uint64_t written; /* bytes of the file */
+    uint64_t written;  /* bytes of the file */
+    uint64_t checksum; /* of the last frame */
 } native_writer;
 
 /* ------------------------------------------------------------------------------------- thread */
@@ -78,8 +78,8 @@ static void write_frame(native_writer *x, const raw_frame *frame)
     header.raw = (uint32_t)frame->bytes.size;
     header.packed = (uint32_t)(x->packed.size - FRAME_HEADER);
     memcpy(x->packed.bytes, &header, sizeof header);
-    uint64_t checksum = digest_of(x->packed.bytes, x->packed.size).low;
-    put_bytes(&x->packed, &checksum, FRAME_CHECKSUM);
+    x->checksum = frame_seal(x->packed.bytes, x->checksum);
+    put_bytes(&x->packed, &x->checksum, FRAME_CHECKSUM);
     fwrite(x->packed.bytes, 1, x->packed.size, x->file);
     x->written += x->packed.size;
 }

@@ -50,15 +50,16 @@ def unfold(value):
 
 
 def frames(data):
-    assert data[:16] == b"dasim trace 9\n\0\0"
-    at = 16
+    assert data[:16] == b"dasim trace 10\n\0"
+    at, checksum = 16, 0
     while at < len(data):
-        magic, kind, raw, packed, first, count, _ = struct.unpack_from("<4sIIIQII", data, at)
-        assert magic == b"DTRF"
+        magic, kind, raw, packed, first, count, previous = struct.unpack_from("<4sIIIQII", data, at)
+        assert magic == b"DTRF" and previous == checksum
         contents = subprocess.run(["zstd", "-dcq"], input=data[at + 32:at + 32 + packed],
                                   stdout=subprocess.PIPE, check=True).stdout
         assert len(contents) == raw
         yield kind, first, count, Bytes(contents)
+        checksum, = struct.unpack_from("<I", data, at + 32 + packed)
         at += 32 + packed + 8
 
 

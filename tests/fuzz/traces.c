@@ -52,10 +52,22 @@ static void damage_fields(input *in, const frame_header *h, GByteArray *raw)
     }
 }
 
-/* Damages the contents of one frame, and corrects its checksum. `only_fields`: of records. */
+static void correct_checksums(GByteArray *trace)
+{
+    uint64_t checksum = 0;
+    frame_header h;
+    for (guint at = MAGIC_SIZE; at < trace->len; at += FRAME_HEADER + h.packed + FRAME_CHECKSUM) {
+        memcpy(&h, trace->data + at, sizeof h);
+        checksum = frame_seal(trace->data + at, checksum);
+        memcpy(trace->data + at + FRAME_HEADER + h.packed, &checksum, FRAME_CHECKSUM);
+    }
+}
+
+/* Damages the contents of one frame, and corrects the checksums. `only_fields`: of records. */
 static void damage_frame(input *in, GByteArray *trace, bool only_fields)
 {
-    GByteArray *out = g_byte_array_append(g_byte_array_new(), trace->data, MAGIC_SIZE);
+    GByteArray *out =
+        g_byte_array_append(g_byte_array_new(), (const guint8 *)NATIVE_MAGIC, MAGIC_SIZE);
     guint frames = 0, chosen = 0, at;
     frame_header h;
     for (at = MAGIC_SIZE; at < trace->len; at += FRAME_HEADER + h.packed + FRAME_CHECKSUM) {
@@ -86,11 +98,10 @@ static void damage_frame(input *in, GByteArray *trace, bool only_fields)
             (uint32_t)ZSTD_compress(out->data + begin + FRAME_HEADER,
                                     out->len - begin - FRAME_HEADER, raw->data, raw->len, 1);
         memcpy(out->data + begin, &new, sizeof new);
-        uint64_t checksum = digest_of(out->data + begin, FRAME_HEADER + new.packed).low;
-        g_byte_array_set_size(out, begin + FRAME_HEADER + new.packed);
-        g_byte_array_append(out, (const guint8 *)&checksum, sizeof checksum);
+        g_byte_array_set_size(out, begin + FRAME_HEADER + new.packed + FRAME_CHECKSUM);
         g_byte_array_free(raw, TRUE);
     }
+    correct_checksums(out);
     g_byte_array_set_size(trace, 0);
     g_byte_array_append(trace, out->data, out->len);
     g_byte_array_free(out, TRUE);

@@ -42,6 +42,7 @@ static void put_together(const GArray *frames, const char *file)
 {
     FILE *out = fopen(file, "w");
     blob packed = {0};
+    uint64_t sum = 0;
     fwrite(NATIVE_MAGIC, 1, MAGIC_SIZE, out);
     for (guint i = 0; i < frames->len; i++) {
         forged_frame *f = &g_array_index(frames, forged_frame, i);
@@ -52,7 +53,7 @@ static void put_together(const GArray *frames, const char *file)
         f->header.packed =
             (uint32_t)ZSTD_compress(packed.bytes + FRAME_HEADER, max, f->raw.bytes, f->raw.size, 1);
         memcpy(packed.bytes, &f->header, sizeof f->header);
-        uint64_t sum = digest_of(packed.bytes, FRAME_HEADER + f->header.packed).low;
+        sum = frame_seal(packed.bytes, sum);
         fwrite(packed.bytes, 1, FRAME_HEADER + f->header.packed, out);
         fwrite(&sum, 1, sizeof sum, out);
     }

@@ -213,6 +213,52 @@ Test (native, bytes_after_the_end_are_reported) {
     recording_clear(&live);
 }
 
+/* Stores the bytes of `a` before `end`, followed by those of `b` from `begin` on. */
+static void expect_broken_chain(const bytes *a, gsize end, const bytes *b, gsize begin)
+{
+    recording read;
+    char *fault;
+    store(a, end);
+    FILE *out = fopen(a->file, "a");
+    fwrite(b->data + begin, 1, b->size - begin, out);
+    fclose(out);
+    cr_assert(replay_file(a->file, &read, &fault));
+    cr_assert_not_null(fault, "the chain is broken at %zu: nothing is said", end);
+    cr_expect(strstr(fault, "is from another trace, or a frame before it is missing"), "%s", fault);
+    g_free(fault);
+    recording_clear(&read);
+}
+
+Test (native, a_missing_frame_of_locks_is_found) {
+    recording live = record_run(RECORD_SHORT_RUN);
+    bytes b = load(&live);
+    GArray *borders = borders_of(&b);
+    const gsize *last = &g_array_index(borders, gsize, borders->len - 2);
+    frame_header locks;
+    memcpy(&locks, b.data + last[-1], sizeof locks);
+    cr_assert_eq(locks.kind, FRAME_LOCKS);
+    expect_broken_chain(&b, last[-1], &b, last[0]);
+    g_array_free(borders, TRUE);
+    bytes_clear(&b);
+    recording_clear(&live);
+}
+
+Test (native, frames_of_another_trace_are_found) {
+    recording live[] = {record_run(RECORD_FEW_FRAMES),
+                        record_run(RECORD_FEW_FRAMES | RECORD_WITH_CLOCKS)};
+    bytes b[] = {load(&live[0]), load(&live[1])};
+    GArray *borders[] = {borders_of(&b[0]), borders_of(&b[1])};
+    for (guint i = 1; i <= 2; i++) {
+        expect_broken_chain(&b[0], g_array_index(borders[0], gsize, i), &b[1],
+                            g_array_index(borders[1], gsize, i));
+    }
+    for (int i = 0; i < 2; i++) {
+        g_array_free(borders[i], TRUE);
+        bytes_clear(&b[i]);
+        recording_clear(&live[i]);
+    }
+}
+
 /* The number of the frame with the byte `at`, from 1. */
 static guint frame_of(const GArray *borders, gsize at)
 {
