@@ -354,8 +354,10 @@ $(BUILD_DIR)/obj/built_in_files.o: $(BUILD_DIR)/built_in_files.c $(STAMP)
 # Local variables of users' modules have the same values in each run, also before their first write.
 # A write past their end is found before the function returns (sim/plugin/canary.h).
 # If a list such as .messages is out of order, its final {0} replaces an entry; the compiler warns.
+# With probes of the stack, a local array with a negative length fills the stack; without them, it
+# would cover the frames of dasim.
 USER_CFLAGS = $(MODULE_CFLAGS) $(call accepts,-ftrivial-auto-var-init=pattern) \
-    $(call accepts,-Woverride-init) \
+    $(call accepts,-Woverride-init) $(call accepts,-fstack-clash-protection) \
     $(call accepts,-fstack-protector-strong -mstack-protector-guard=global)
 $(BUILD_DIR)/%.pc: include/%.pc.in Makefile $(STAMP)
 	$(Q)sed -e 's|@VERSION@|$(VERSION)|' \

@@ -1,6 +1,6 @@
 /* A local array is larger than the stack.
  *
- * page: MiB); is there an endless recursion or a large local array?
+ * page: MiB); is there an endless recursion, or a local array with a large or negative length?
  * status: 1
  * instrumented: a sanitizer reports it first
  */

@@ -1,6 +1,6 @@
 /* A function that calls itself for ever also calls dasim, whose functions need the same stack.
  *
- * page: MiB); is there an endless recursion or a large local array?
+ * page: MiB); is there an endless recursion, or a local array with a large or negative length?
  * status: 1
  */
 #include <dasim.h>
