@@ -271,7 +271,7 @@ void module_describe_full_stack(char *text, size_t size)
     snprintf(text, size,
              "its stack is full (%" PRIu32
              " MiB); is there an endless recursion, or a local array with a large or negative "
-"length?",
+             "length?",
              module_stack_mib);
 }
 

@@ -1,0 +1,328 @@
+/* What the summary and the JSON object say about mistakes in a scenario or an algorithm, and limits. */
+#include "base/duration.h"
+#include "explanations.h"
+
+Test (explain_mistakes, a_rule_that_has_ended_long_ago_makes_no_settle_too_short) {
+    expect_words("return scenario { nodes = 2, settle = '60s', "
+                 "run = mutex.coordinator { request_timeout = '20ms' }, workload = lock_clients { "
+                 "clients = { 1 }, think = '10ms', hold = '5ms', entries = 5 }, "
+                 "faults = { delay('GRANT', nth(1, 2), '1ms'), at('50ms', crash(0)) } }",
+                 "every_request_granted violated", true);
+}
+
+Test (explain_mistakes, a_function_of_accepts_that_fails_has_not_returned_false) {
+    expect_words(
+        "return scenario { nodes = 2, run = algorithm { name = 'a', messages = { M = {} }, "
+        "indications = { GOT = {} }, on_boot = function(me) me:broadcast('M') end, "
+        "accepts = { M = function(me) assert(me.id == 0) return true end }, "
+        "on_message = { M = function() end } } {}, "
+        "processes = { process(1, function(p) p:await('GOT') end) } }",
+        "still returns false", false);
+}
+
+/* A timer sends long messages from node 0 to node 1. With little memory, few are a flood. */
+static void expect_flood(const char *keys, const char *words)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 'p', "
+        "messages = { M = { 'm', l = list(2000, 0) } }, on_message = { M = function() end }, "
+        "on_boot = function(me) if me.id == 0 then me:arm('t', '1ms') end end, "
+        "on_timer = { t = function(me) me:arm('t', '1ms'); me:send(1, 'M') end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '10s', %s }",
+        keys);
+    outcome o = perform(text, 1, &(run_options){.memory = 1 << 24});
+    GString *json = g_string_new(NULL);
+    result_append_json(o.scenario, o.result, json);
+    cr_expect(strstr(json->str, words), "%s\n%s", words, json->str);
+    g_string_free(json, TRUE);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (explain_mistakes, a_flood_names_the_queue_in_which_most_messages_wait) {
+    expect_flood("faults = { at('1ms', pause(1)) }",
+                 "in flight; most messages wait in the queue of node 1, which is paused\"");
+    expect_flood("faults = { at('1ms', slow(1, '1s')) }", "wait in the queue of node 1\"");
+    expect_flood("links = { bandwidth = '1kB/s' }", "queue of the link from node 0 to node 1");
+    expect_flood("links = { uplink = '1kB/s' }", "queue of the uplink of node 0");
+    expect_flood("links = { downlink = '1kB/s' }", "queue of the downlink of node 1");
+    expect_flood("links = { latency = '5s' }", "is the time of a timer too short?");
+}
+
+Test (explain_mistakes, a_module_without_the_roles_of_a_property_gets_no_advice_to_use_c) {
+    expect_words("return scenario { nodes = 2, run = memory.write_update {}, duration = '1ms', "
+                 "expect = { single_writer_or_readers = 'holds' } }",
+                 "the property does not apply: the algorithm does not declare state fields", true);
+}
+
+Test (explain_mistakes, durations_that_are_compared_look_different) {
+    expect_words("return scenario { nodes = 3, duration = '61s', settle = '1ms', "
+                 "run = mutex.coordinator { lease = '60s', request_timeout = '5ms' }, "
+                 "workload = lock_clients { clients = { 1, 2 }, hold = '99s' }, faults = { "
+                 "at(0, set_drift(1, '-0.08%')), at('3ms', cut(1, 0)) } }",
+                 "lengthens a timeout of 60.00 s to 60.05 s", true);
+    cr_expect_str_eq(duration_format_beside(999600, 1000000).text, "0.9996 ms");
+    cr_expect_str_eq(duration_format_beside(1000, 1000).text, "1.00 us");
+    cr_expect_str_eq(duration_format_beside(INT64_MAX, INT64_MAX - 1).text,
+                     "9223372036.854775807 s");
+}
+
+Test (explain_mistakes, json_names_the_faults_that_did_not_happen) {
+    expect_words(LOCK(REPEATING, "at('1ms', resume(1))"),
+                 "\"missed_faults\":[{\"line\":1,\"text\":\"did not happen: the node was not "
+                 "paused\"}]",
+                 true);
+    expect_words(LOCK(REPEATING, ""), "\"missed_faults\":[]", true);
+}
+
+Test (explain_mistakes, faults_that_never_reach_the_scenario_are_named) {
+#define CRASHES "local faults = { at('10ms', crash(1)) } "
+    expect_words(CRASHES ELECTION("bully {}", ""), "`local faults` in line 1 has no effect", true);
+    expect_words(CRASHES ELECTION("bully {}", "faults = faults"), "has no effect", false);
+}
+
+Test (explain_mistakes, a_fault_in_a_variable_that_nothing_reads_is_named) {
+    static const char *const cases[][2] = {
+        {CRASHES, "`local faults` in line 1 has no effect"},
+        {"faults = { at('10ms', crash(1)) }", "`faults` in line 1 has no effect"},
+        {"local stops = at('10ms', crash(1))", "`local stops` in line 1 has no effect"},
+        {"losses = { drop('OK', nth(1)) }", "`losses` in line 1 has no effect"},
+        {"local stop = crash(1)", "`local stop` in line 1 has no effect"},
+        {"local stops = at('10ms', crash(1)) local used = nil and stops"},
+        {"local t = { stops = at('10ms', crash(1)) } t.faults = {}"},
+        {"local function delay(n) return n end local unused = delay(1)"},
+        {"faults = {} local used = _G['faults']"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strconcat(cases[i][0], " ",
+                                 ELECTION("bully {}", "faults = { at(0, elect(0)) }"), NULL);
+        expect_words(text, cases[i][1] ? cases[i][1] : "has no effect", cases[i][1] != NULL);
+        g_free(text);
+    }
+}
+
+/* As with --untrusted: a higher limit in the scenario would change nothing. */
+Test (explain_mistakes, a_limit_of_events_that_cannot_be_raised_is_not_to_be_raised) {
+    outcome o = perform("return scenario { nodes = 2, run = mutex.coordinator {}, events = 100, "
+                        "workload = lock_clients { entries = 1000 } }",
+                        1, &(run_options){.events = 100});
+    cr_expect(strstr(o.result->explanation, "the maximum of this run"), "%s",
+              o.result->explanation);
+    outcome_clear(&o);
+}
+
+Test (explain_mistakes, the_error_of_a_property_is_shown_after_a_failed_assertion) {
+    expect_words("property('p', 'x', function() error('second mistake') end) "
+                 "return scenario { nodes = 1, run = mutex.coordinator {}, "
+                 "processes = { process(0, function() assert(false) end) } }",
+                 "second mistake", true);
+}
+
+#define LATE_GRANT(clients)                                                                        \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, "                                    \
+    "faults = { duplicate('GRANT', nth(1), '20ms') }, workload = lock_clients { " clients " } }"
+
+Test (explain_mistakes, a_grant_without_a_request_is_named) {
+    static const char words[] = "node 1 got a grant without a request";
+    expect_words(LATE_GRANT("clients = { 1 }, think = '50ms', entries = 2"), words, true);
+    expect_words(LATE_GRANT("clients = { 1, 2 }, hold = '15ms', entries = 1"), words, true);
+}
+
+Test (explain_mistakes, a_case_without_a_return_gets_a_remark) {
+    expect_words("return scenario { nodes = 1, run = mutex.coordinator {}, duration = '1s', "
+                 "reach = { up = function(run) local is_up = run.nodes[0].up end } }",
+                 "is never reached, because its function", true);
+}
+
+Test (explain_mistakes, a_needless_repair_that_was_tried_early_has_its_planned_time) {
+    expect_words(LOCK("coordinator {}", "at('2s', crash(0)), at('3s', recover(0))"),
+                 "it was planned for 3.00 s, but tried when faults stopped", true);
+}
+
+#define COUNTS_GRANTS(code)                                                                        \
+    "local grants = 0\non({ indication = 'GRANTED' }, function() " code " end) "                   \
+    "return scenario { nodes = 2, run = mutex.coordinator {}, "                                    \
+    "workload = lock_clients { entries = 1 } }"
+
+Test (explain_mistakes, a_parameter_that_nothing_reads_gets_a_remark) {
+    expect_words("local n = param('nodes', 6) " COUNTS_GRANTS("print(grants)"),
+                 "`local n` in line 1 has no effect", true);
+    expect_words("local n = param('nodes', 6) " COUNTS_GRANTS("print(n)"), "`local n`", false);
+}
+
+Test (explain_mistakes, a_misspelt_assignment_in_a_callback_gets_a_remark) {
+    expect_words(COUNTS_GRANTS("grnats = grants + 1"), "nothing reads it; did you mean 'grants'?",
+                 true);
+    expect_words(COUNTS_GRANTS("grant = true print(grant)"), "nothing reads it", false);
+    expect_words(COUNTS_GRANTS("other = grants + 1"), "nothing reads it", false);
+}
+
+Test (explain_mistakes, a_function_in_a_variable_and_other_results_of_a_callback_are_no_mistakes) {
+    expect_words("local limit, show = math.min, tostring "
+                 "property('p', 'it holds', function() if limit == 0 then return 'no' end\n"
+                 "if show == 'none' then return 'no' end end) " COUNTS_GRANTS(
+                     "return assert('a', 'b')"),
+                 "\"exit_status\":0", true);
+}
+
+Test (explain_mistakes, a_function_that_is_a_value_elsewhere_can_be_compared) {
+    expect_words("local to = param('many', false) and all or 1 "
+                 "property('p', 'it holds', function() if to == all then return 'no' end "
+                 "end) " COUNTS_GRANTS(""),
+                 "\"exit_status\":0", true);
+}
+
+#define BANK_ABOVE_SNAPSHOT(delay)                                                                 \
+    "local function cut(me) if not me.done then me.done = true me:broadcast('MARKER') "            \
+    "me:indicate('RECORDED') end end local s = algorithm { name = 's', provides = 'snapshot', "    \
+    "requests = { SNAPSHOT = {} }, indications = { RECORDED = {} }, messages = { MARKER = {} }, "  \
+    "state = { done = false }, on_request = { SNAPSHOT = cut }, on_message = { MARKER = cut } } "  \
+    "local b = algorithm { name = 'bank', provides = 'bank', uses = { 'snapshot' }, requests = { " \
+    "GO = {} }, messages = { MONEY = {} }, on_request = { GO = function(me) "                      \
+    "me:request('snapshot', 'SNAPSHOT') me:arm('t', '1ms') end }, on_timer = { t = function(me) "  \
+    "me:send(1, 'MONEY') end }, on_message = { MONEY = function() end }, on_indication = { "       \
+    "RECORDED = function() end } } return scenario { nodes = 2, duration = '1s', run = b { "       \
+    "snapshot = s {} }, expect = { consistent_cut = 'holds' }, faults = { at('1ms', request(0, "   \
+    "'GO')), delay('MARKER', nth(1), '" delay "') } }"
+
+Test (explain_mistakes, a_snapshot_does_not_ignore_the_messages_of_other_components_silently) {
+    expect_words(BANK_ABOVE_SNAPSHOT("50ms"), "consistent_cut inconclusive", true);
+    expect_words(BANK_ABOVE_SNAPSHOT("1us"), "other components, such as MONEY, are not judged",
+                 true);
+}
+
+#define LOCK_WITH_FAULTS(keys, faults)                                                             \
+    "return scenario { run = mutex.coordinator {}, duration = '3s', " keys ", faults = { " faults  \
+    " }, "                                                                                         \
+    "workload = lock_clients { clients = { 0 }, think = '50ms' } }"
+
+Test (explain_mistakes, faults_that_cannot_happen_say_why_and_others_find_their_target) {
+    expect_words(LOCK_WITH_FAULTS("nodes = 2", "at('10ms', crash(1, { lasts = '10ms' })), "
+                                               "at('15ms', crash(1, { after_sends = 5 }))"),
+                 "was down already", true);
+    expect_words(LOCK_WITH_FAULTS("nodes = 2",
+                                  "chaos { pause = { every = '5s', down = '10ms' }, from = '2s' }"),
+                 "it was planned for 7.00 s", true);
+    expect_words(LOCK_WITH_FAULTS("nodes = 9, topology = ring()",
+                                  "at(0, crash(1), crash(3), crash(5), crash(7)), "
+                                  "at('1s', cut(random_node(), random_node())), at('2s', heal(), "
+                                  "cut(random_node(), random_node()))"),
+                 "found no node", false);
+}
+
+#define CONFIGURED(more, key)                                                                      \
+    "local config = { loss = '1%', nodes = 2 } " more " return scenario { nodes = config.nodes, "  \
+    "run = mutex.coordinator {}, duration = '1ms', links = { loss = config." key " } }"
+
+Test (explain_mistakes, a_misspelt_key_of_a_local_table_is_named) {
+    expect_words(CONFIGURED("", "los"),
+                 "`config.los` in line 1 is always nil, because the table has no such key; did you "
+                 "mean 'loss'?",
+                 true);
+    expect_words(CONFIGURED("", "loss"), "always nil", false);
+    expect_words(CONFIGURED("", "optional"), "always nil", false);
+    expect_words(CONFIGURED("config.los = '2%'", "los"), "always nil", false);
+    expect_words(CONFIGURED("rawset(config, 'los', '2%')", "los"), "always nil", false);
+}
+
+#define QUICK_WRITES(think)                                                                        \
+    "return scenario { nodes = 2, run = memory.write_update {}, workload = memory_clients { "      \
+    "accesses = 9, writes = '100%', think = '" think "' }, "                                       \
+    "reach = { never = function() return false end } }"
+
+Test (explain_mistakes, a_run_that_ends_before_its_messages_says_so) {
+    expect_words(QUICK_WRITES("0ms"), "the clients ended before any message arrived", true);
+    expect_words(QUICK_WRITES("5ms"), "the clients ended before any message arrived", false);
+    expect_words(QUICK_WRITES("0ms"), "not reached but the run ended with messages in flight",
+                 true);
+}
+
+Test (explain_mistakes, a_property_can_serve_two_modules_with_fields_of_the_same_name) {
+    expect_words("local k = param('k', 1) property('p', 'x', function(run) "
+                 "if k == 2 and run.nodes[0].voted == nobody then return 'so' end end) "
+                 "return scenario { nodes = 3, duration = '1ms', "
+                 "run = k == 1 and mutex.maekawa {} or log.raft {} }",
+                 "mutex.maekawa, 3 nodes", true);
+}
+
+Test (explain_mistakes, a_property_whose_moment_never_comes_says_so) {
+    const char *words = "its `at` has matched no record";
+    expect_words("property('p', 'x', function(run) if #run.GRANTED > 99 then return 'no' end end, "
+                 "{ at = 'crash' }) " LOCK("coordinator {}", ""),
+                 words, true);
+    expect_words("property('p', 'x', function(run) if #run.GRANTED > 99 then return 'no' end end, "
+                 "{ at = 'GRANTED' }) " LOCK("coordinator {}", ""),
+                 words, false);
+}
+
+Test (explain_mistakes, a_client_that_gets_one_resource_after_another_is_not_stuck) {
+    expect_words(
+        "return scenario { nodes = 4, resources = 6, duration = '1s', links = { latency = '300ms' "
+        "}, "
+        "run = mutex.coordinator { request_timeout = '1s', epochs = true, election = "
+        "election.bully { timeout = '1s' } }, "
+        "workload = lock_clients { hold = '5ms', entries = 1, together = 6, ordered = true } }",
+        "every_request_granted inconclusive", true);
+}
+
+Test (explain_mistakes, a_needless_default_for_an_entry_is_accepted) {
+    expect_words(
+        "local FIRST = 0 return scenario { nodes = 1, duration = '1s', run = algorithm { "
+        "name = 'a', state = { n = per_node(0) }, on_boot = function(me) "
+        "if not me.n[me.id] then me.n[me.id] = 0 end "
+        "if me.n[me.id] == nil then me.n[me.id] = FIRST end "
+        "if not me.n[me.id] then me.n[me.id] = me.id else me.n[me.id] = me.n[me.id] + me.id end "
+        "me.n[me.id] = me.n[me.id] or 0 me.n[me.id] = (me.n[me.id] or 0) + 1 end } {} }",
+        "digest", true);
+}
+
+Test (explain_mistakes, a_memory_that_fails_early_gets_no_advice_about_its_clients) {
+    expect_words("return scenario { nodes = 2, workload = memory_clients { accesses = 1 }, run = "
+                 "algorithm { name = 'a', provides = 'memory', messages = { M = 'm' }, on_message "
+                 "= { M = function() end }, on_request = { WRITE = function() end, READ = "
+                 "function(me) me:broadcast('M') me:check(false, 'never') end } } {} }",
+                 "instant_accesses", false);
+}
+
+Test (explain_mistakes, the_limits_of_a_distribution_count_for_its_range) {
+    expect_words(LOCK_WITH("links = { latency = uniform('-1ms', '5ms', { min = '1ms' }) }, clocks "
+                           "= { drift = uniform('-80%', '80%', { min = '-40%', max = '40%' }) }"),
+                 "6 completed", true);
+}
+
+Test (explain_mistakes, a_link_that_both_replaces_is_named_as_it_is_written) {
+    expect_words(LOCK_WITH("links = { link(0, 1, { latency = '2ms' }), link(1, 0, { loss = 0, both "
+                           "= true }) }"),
+                 "here link(1, 0) in line 1, with `both`", true);
+}
+
+Test (explain_mistakes, a_repair_that_the_end_of_the_clients_has_cancelled_can_still_come) {
+    static const char text[] =
+        GOSSIP("every_value_read",
+               "at(0, partition({ 0 }, { 1 })), when({ sent = 'M' }, nth(3), heal())");
+    expect_words(text, "every_value_read inconclusive", true);
+    expect_words(text, "let the clients work for a time that includes it", true);
+}
+
+Test (explain_mistakes, a_server_that_forgets_a_release_is_named_for_it) {
+    expect_words(
+        "return scenario { nodes = 3, workload = lock_clients { think = '5ms', hold = '2ms', "
+        "entries = 2, clients = { 1, 2 } }, run = algorithm { name = 'a', provides = 'mutex', "
+        "messages = { ASK = 'a', GRANT = 'g', LEAVE = 'l' }, state = { busy = false }, "
+        "on_request = { ACQUIRE = function(me) me:send(0, 'ASK') end, "
+        "RELEASE = function(me) me:send(0, 'LEAVE') end }, on_message = { "
+        "ASK = function(me, m) if not me.busy then me.busy = true me:send(m.from, 'GRANT') end "
+        "end, "
+        "LEAVE = function() end, GRANT = function(me) me:indicate('GRANTED') end } } {} }",
+        "node 0 sent nothing when it received the LEAVE from node 1 at 10.0 ms", true);
+}
+
+Test (explain_mistakes, a_call_that_only_watches_makes_no_settle_too_short) {
+    expect_words(
+        "property('ends', 'it ends', function() return 'it does not' end) "
+        "return scenario { nodes = 2, duration = '1s', settle = '1ms', links = { latency = "
+        "'3ms' }, run = algorithm { name = 'a', messages = { P = 'p' }, on_boot = "
+        "function(me) me:send(1 - me.id, 'P') end, on_message = { P = function(me, m) "
+        "me:send(m.from, 'P') end } } {}, faults = { at('1s', call(function() end)) } }",
+        "ends violated", true);
+}

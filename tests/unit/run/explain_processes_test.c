@@ -1,0 +1,257 @@
+/* What the summary and the JSON object say about processes and deadlocks. */
+#include "explanations.h"
+
+Test (explain_processes, a_misspelt_assignment_in_a_process_gets_the_right_name) {
+    expect_words("return scenario { nodes = 1, run = channel.pipe {}, processes = { "
+                 "process(0, function(p) local total = 0\n totl = total + 1 end) } }",
+                 "the variable totl is never read; did you mean 'total'?", true);
+}
+
+Test (explain_processes, a_property_gives_its_reason_after_a_failed_assertion_of_a_process) {
+#define FAILS(function)                                                                            \
+    "property('own', 'it is so', function(run) " function " end) "                                 \
+    "return scenario { nodes = 2, run = mutex.coordinator {}, "                                    \
+    "processes = { process(1, function(p) p:lock(0) assert(false, 'planted') end) } }"
+    expect_words(FAILS("return 'its reason', run.history[1]"), "its reason; the run ended", true);
+    expect_words(FAILS("error('later')"), "an assertion failed", true);
+}
+
+#define KILLED_HOLDER(more)                                                                        \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, faults = { at('5ms', kill('a')) }, " \
+    "processes = { process(0, { name = 'a' }, function(p) p:lock(0) p:sleep('1s') end), " more
+
+Test (explain_processes, a_killed_holder_is_named_although_all_processes_have_ended) {
+    expect_words(KILLED_HOLDER("process(1, function(p) p:lock(0, { timeout = '9ms' }) end) } }"),
+                 ", and its process ended at 5.00 ms", true);
+    expect_words(KILLED_HOLDER("}, workload = lock_clients { entries = 1, clients = { 1 } } }"),
+                 ", and its process ended at 5.00 ms", true);
+}
+
+#define UNREPORTED(time)                                                                           \
+    "local function both(a, b) return function(p) p:lock(a) p:sleep('10ms') p:lock(b) end end "    \
+    "return scenario { nodes = 3, resources = 2, duration = '30s', "                               \
+    "run = mutex.chandy_misra_haas { mutex = mutex.coordinator {} }, "                             \
+    "processes = { process(2, both(0, 1)), process(1, both(1, 0)) }, "                             \
+    "faults = { drop('PROBE', each()), at('" time "', crash(1)) } }"
+
+Test (explain_processes, a_pause_does_not_hide_a_deadlock_between_nodes) {
+    expect_words("local function both(a, b) return function(p) p:lock(a) p:sleep('10ms') "
+                 "p:lock(b) end end return scenario { nodes = 3, resources = 2, run = "
+                 "mutex.coordinator {}, faults = { at('30ms', pause(1)) }, "
+                 "processes = { process(2, both(0, 1)), process(1, both(1, 0)) } }",
+                 "before that, node 1 was in a deadlock from 12.0 ms on", true);
+}
+
+Test (explain_processes, a_crash_does_not_hide_the_deadlock_that_it_ends) {
+    expect_words(UNREPORTED("20s"),
+                 "before that, node 1 was in a deadlock from 12.0 ms until its crash at 20.0 s",
+                 true);
+    expect_words(UNREPORTED("20s"), "deadlock_detected inconclusive", true);
+    expect_words(UNREPORTED("30ms"), "deadlock_detected holds", true);
+    expect_words(UNREPORTED("30ms"), "until its crash at 30.0 ms, without a report", true);
+}
+
+#define ENDED(delay, latency, timeout, fault)                                                      \
+    "local function both(a, b) return function(p) p:lock(a) p:sleep('10ms') "                      \
+    "p:lock(b, " timeout ") end end "                                                              \
+    "return scenario { nodes = 3, resources = 2, links = { latency = '" latency "' }, "            \
+    "run = mutex.chandy_misra_haas { delay = '" delay "', mutex = mutex.coordinator {} }, "        \
+    "processes = { process(2, both(0, 1)), process(1, { name = 'a' }, both(1, 0)) }, "             \
+    "faults = { drop('PROBE', each()), " fault " } }"
+
+Test (explain_processes, the_time_for_a_report_of_a_deadlock_includes_its_messages) {
+    expect_words(ENDED("0ms", "1ms", "nil", "at('5s', crash(1))"), "deadlock_detected inconclusive",
+                 true);
+    expect_words(ENDED("0ms", "1ms", "nil", "at('15ms', crash(1))"), "deadlock_detected holds",
+                 true);
+    expect_words(ENDED("1ms", "1s", "nil", "at('3s', crash(1))"), "deadlock_detected holds", true);
+}
+
+Test (explain_processes, a_kill_or_timeout_does_not_hide_the_deadlock_that_it_ends) {
+    static const char doubt[] = "deadlock_detected inconclusive";
+    expect_words(ENDED("50ms", "1ms", "nil", "at('5s', kill('a'))"), doubt, true);
+    expect_words(ENDED("50ms", "1ms", "nil", "at('5s', kill('a'))"),
+                 "from 12.0 ms until its client stopped waiting at 5.00 s", true);
+    expect_words(ENDED("50ms", "1ms", "nil", "at('30ms', kill('a'))"), "deadlock_detected holds",
+                 true);
+    expect_words(ENDED("50ms", "1ms", "{ timeout = '5s' }", ""), doubt, true);
+}
+
+Test (explain_processes, a_deadlock_is_named_although_a_kill_leaves_a_process_waiting) {
+    expect_words("local function user(a, b) return function(p) p:lock(p:mutex(a)) p:sleep('1ms') "
+                 "p:lock(p:mutex(b)) end end return scenario { nodes = 1, preempt = false, "
+                 "run = channel.shared_memory {}, faults = { at('5ms', kill('p1')) }, "
+                 "processes = { process(0, user('a', 'b')), process(0, user('b', 'a')) } }",
+                 "from 1.00 ms on, none of them can continue; this lasted until the kill of p1",
+                 true);
+}
+
+#define OPENS_PIPE(node, mode)                                                                     \
+    "process(" node ", function(p) p:mkfifo('f') p:open('f', '" mode "') end),"
+#define PIPE_USERS(list)                                                                           \
+    "return scenario { nodes = 2, run = channel.pipe {}, processes = { " list " } }"
+
+Test (explain_processes, a_named_pipe_belongs_to_one_node) {
+    static const char words[] = "put them on the same node";
+    expect_words(PIPE_USERS(OPENS_PIPE("0", "r") OPENS_PIPE("1", "w")), words, true);
+    expect_words(PIPE_USERS(OPENS_PIPE("0", "r") OPENS_PIPE("0", "w") OPENS_PIPE("1", "r")), words,
+                 false);
+}
+
+Test (explain_processes, an_election_counts_in_full_although_its_process_ends_earlier) {
+    expect_words("return scenario { nodes = 8, run = election.chang_roberts {}, processes = { "
+                 "process(0, function(p) p:elect() p:sleep('100ms') p:elect() end) } }",
+                 "ELECTION 30, ELECTED 16", true);
+}
+
+/* The first process makes more than a million steps while the second one sleeps. */
+Test (explain_processes, a_long_spin_hides_neither_the_for_loop_nor_the_end_of_another_process) {
+    expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, preempt = false, "
+                 "processes = { process(0, function(p) local flag = p:attach('flag', 'rw') "
+                 "while p:read(flag, 0) == 0 do end end), process(0, function(p) "
+                 "local f = p:attach('f', 'rw', { file = true }) p:sleep('101ms') "
+                 "for i = 0, 59 do p:read(f, i) end end) } }",
+                 "no client has made progress since 110 ms; ", true);
+}
+
+Test (explain_processes, no_deadlock_names_the_property_for_mutexes_of_processes) {
+    expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
+                 "process(0, function(p) end) }, expect = { no_deadlock = 'holds' } }",
+                 "and pipes violate every_process_ends", true);
+}
+
+#define FAILS_LATE(check)                                                                          \
+    "return scenario { nodes = 2, workload = lock_clients { clients = { 1 }, entries = 1 }, "      \
+    "run = algorithm { name = 'a', provides = 'mutex', messages = { M = {} }, "                    \
+    "on_request = { ACQUIRE = function(me) me:send(0, 'M') me:arm('t', '5ms') end, "               \
+    "RELEASE = function() end }, on_message = { M = function() end }, "                            \
+    "on_timer = { t = function(me) me:check(" check ") end } } {} }"
+
+Test (explain_processes, a_wait_that_a_failure_has_cut_is_blamed_on_no_other_step) {
+    expect_words(FAILS_LATE("me.id == 1"), "sent nothing", true);
+    expect_words(FAILS_LATE("me.id == 0"), "sent nothing", false);
+}
+
+#define IN_MAILBOXES(keys, processes)                                                              \
+    "return scenario { nodes = 2, run = channel.mailbox {}, " keys ", processes = { " processes    \
+    " } }"
+
+Test (explain_processes, a_crash_does_not_hide_that_its_process_waited_for_a_message_too) {
+    expect_words(
+        IN_MAILBOXES("faults = { at('20ms', crash(1)) }",
+                     "process(0, function(p) p:receive() p:send(1, 'x') end), "
+                     "process(1, { name = 'b' }, function(p) p:receive() p:send(0, 'y') end)"),
+        "before that, b (line 1) waited in p:receive()", true);
+}
+
+Test (explain_processes, the_workload_lasts_until_a_process_that_has_started_again_is_killed) {
+    expect_words(IN_MAILBOXES("faults = { at('1ms', crash(1, { lasts = '1ms' })), "
+                              "at('50ms', kill('b')), at('1s', crash(0)) }",
+                              "process(1, { name = 'b', on_recover = true }, function(p) "
+                              "p:sleep('200ms') end)"),
+                 "the workload ended at 50.0 ms", true);
+}
+
+Test (explain_processes, a_process_on_a_node_that_never_joins_is_a_weak_test) {
+    const char *words = "has never started";
+    expect_words(IN_MAILBOXES("late = { 1 }", "process(1, function() end)"), words, true);
+    expect_words(IN_MAILBOXES("late = { 1 }", "process(0, function() end)"), words, false);
+    expect_words(IN_MAILBOXES("late = { 1 }, faults = { at('1s', join(1)) }",
+                              "process(1, function() end)"),
+                 words, false);
+    expect_words("return scenario { nodes = 3, run = mutex.coordinator {}, late = { 2 }, "
+                 "workload = lock_clients { entries = 1 } }",
+                 "node 2 has never started", true);
+}
+
+Test (explain_processes, a_process_that_selects_its_own_pipe_is_not_advised_to_serve) {
+    expect_words("return scenario { nodes = 1, run = channel.pipe {}, processes = { "
+                 "process(0, function(p) local r, w = p:pipe() p:select({ r }) end) } }",
+                 "p:serve()", false);
+}
+
+Test (explain_processes, a_worker_of_a_server_must_serve_itself) {
+    expect_words("return scenario { nodes = 1, run = { channel.pipe {}, channel.mailbox {} }, "
+                 "processes = { process(0, function(p) p:serve() local r = p:pipe() "
+                 "p:fork(function(c) c:read(r) end) p:receive() end) } }",
+                 "a child does not inherit p:serve()", true);
+}
+
+#define TRANSFER(socket, transport, keys, bytes)                                                   \
+    "return scenario { nodes = 2, " keys                                                           \
+    " run = channel.socket { connect_timeout = '1s', time_wait = '1s', " socket                    \
+    " transport = transport.sliding_window { " transport " } }, processes = { "                    \
+    "process(1, function(p) p:serve() local l = p:socket('internet', 'stream') p:bind(l, 80) "     \
+    "p:listen(l) while true do p:accept(l) end end), "                                             \
+    "process(0, function(p) local s = p:socket('internet', 'stream') p:connect(s, 1, 80) "         \
+    "p:write(s, ('x'):rep(" bytes ")) end) } }"
+
+Test (explain_processes, a_write_that_still_moves_bytes_is_not_stuck) {
+    expect_words(TRANSFER("buffer = '1MiB',", "window = 1, tries = 2",
+                          "links = { latency = '200ms' },", "900000"),
+                 "every_process_ends holds", true);
+    expect_words(TRANSFER("buffer = '1MiB',", "window = 1, tries = 2",
+                          "links = { latency = '200ms' }, duration = '2s',", "900000"),
+                 "every_process_ends violated", false);
+    expect_words(TRANSFER("", "", "", "900000"), "cannot continue", true);
+}
+
+Test (explain_processes, a_write_waits_for_all_tries_of_the_transport) {
+    expect_words(TRANSFER("", "tries = 50", "faults = { at('100ms', crash(1)) },", "20000"),
+                 "every_process_ends holds", true);
+}
+
+Test (explain_processes, an_accepted_socket_can_be_that_of_another_client) {
+    expect_words("local function client(p) p:sleep('1ms') local s = p:socket('unix', 'stream') "
+                 "p:connect(s, 'a') p:read(s) end "
+                 "return scenario { nodes = 1, run = channel.socket {}, processes = { process(0, "
+                 "client), process(0, client), "
+                 "process(0, function(p) p:serve() local l = p:socket('unix', 'stream') p:bind(l, "
+                 "'a') p:listen(l) p:read(p:accept(l)) end) } }",
+                 "(perhaps that of another client)", true);
+}
+
+Test (explain_processes, clients_are_not_stuck_while_deadlocks_are_being_resolved) {
+    expect_words(
+        "return scenario { nodes = 24, resources = 2, links = { fifo = true }, duration = '1s', "
+        "run = mutex.chandy_misra_haas { delay = '10s', preempt = true, mutex = mutex.coordinator "
+        "{} }, "
+        "workload = lock_clients { hold = '5ms', entries = 1, together = 2, pick = 'random' } }",
+        "deadlock_detected inconclusive", true);
+}
+
+#define LOCKS_AND_RETRIES(first, second)                                                           \
+    "process(" first " + 1, function(p) p:lock(" first ") p:sleep('5ms') while not p:lock(" second \
+    ", { timeout = '10ms' }) do end end)"
+
+Test (explain_processes, clients_that_try_again_do_not_hide_a_deadlock_that_nobody_reports) {
+    expect_words("return scenario { nodes = 3, resources = 2, duration = '5s', run = "
+                 "mutex.chandy_misra_haas { mutex = mutex.coordinator {} }, processes = "
+                 "{ " LOCKS_AND_RETRIES("0", "1") ", " LOCKS_AND_RETRIES("1", "0") " } }",
+                 "deadlock_detected inconclusive", true);
+}
+
+Test (explain_processes, a_worker_that_polls_the_lock_of_its_server_is_not_told_to_serve) {
+    expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
+                 "process(0, function(p) p:serve() local m = p:mutex('m') p:lock(m) "
+                 "p:fork(function(c) while not c:try_lock(m) do c:sleep('1ms') end end) "
+                 "p:wait() end) } }",
+                 "a child does not inherit p:serve()", false);
+}
+
+Test (explain_processes, a_token_at_a_slow_node_does_not_hide_a_deadlock_of_processes) {
+    expect_words("return scenario { nodes = 3, resources = 3, run = mutex.token_ring {}, "
+                 "service_time = '5ms', processes = { "
+                 "process(1, function(p) p:lock(0) p:sleep('50ms') p:lock(1) end), "
+                 "process(2, function(p) p:lock(1) p:sleep('50ms') p:lock(0) end) } }",
+                 "every_process_ends violated", true);
+}
+
+Test (explain_processes, two_short_attempts_far_apart_are_no_lasting_deadlock) {
+    expect_words("local function tries(a, b) return process(a + 1, function(p) p:lock(a) "
+                 "p:sleep('5ms') for _ = 1, 2 do p:lock(b, { timeout = '5ms' }) p:sleep('2s') end "
+                 "p:unlock(a) end) end return scenario { nodes = 3, resources = 2, run = "
+                 "mutex.chandy_misra_haas { mutex = mutex.coordinator {} }, processes = { "
+                 "tries(0, 1), tries(1, 0) } }",
+                 "deadlock_detected holds", true);
+}
