@@ -697,7 +697,7 @@ DASIM_ALGORITHM(
             "client repeats its REQUEST; the coordinator answers with WAIT and queries the\n"
             "holder. A new coordinator queries all nodes, in a new epoch.\n"
             "The promises need more than the list below. A crashed node must recover, unless an\n"
-            "election replaces it as coordinator and a timeout or lease ends its request. A new\n"
+            "election replaces it as coordinator and `alive_timeout` or `lease` is set. A new\n"
             "coordinator needs `epochs`, and so does one that is elected again, even without a\n"
             "fault. A lease needs clocks that drift by at most `drift`, and a holder that is\n"
             "neither paused nor slow when it expires.\n"

@@ -158,6 +158,16 @@ static bool could_serve(const process_graph *g)
     return could;
 }
 
+static bool tries_lock(const process_graph *g, const process *p)
+{
+    blocked_call attempt = {0};
+    char *call = blockers_of_try(g->sets, p->node, p->body.index, 0, &attempt);
+    const bool tries = call != NULL && p->step != PROCESS_WAITS;
+    blocked_call_clear(&attempt);
+    g_free(call);
+    return tries;
+}
+
 /* Does a child of a server wait for something else than a lock, without p:serve()? The children of
  * `a` are a.1, a.2, ... */
 static bool has_stuck_worker(const process_graph *g)
@@ -174,7 +184,7 @@ static bool has_stuck_worker(const process_graph *g)
         const char *dot = strrchr(p->name, '.');
         char *parent = g_strndup(p->name, dot ? (gsize)(dot - p->name) : 0);
         has = p->is_stuck && !p->body.serves && p->body.awaits == AWAITS_ANSWER &&
-              p->blocked.scope != BLOCKED_BY_OWNERS && !g_str_has_prefix(p->call, "p:try_lock(") &&
+              p->blocked.scope != BLOCKED_BY_OWNERS && !tries_lock(g, p) &&
               g_hash_table_contains(servers, parent);
         g_free(parent);
     }

@@ -1196,6 +1196,24 @@ static void put_unexplained(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* The same for a wait after a crash, which the reason of the verdict already names. */
+static void put_unsurvived_crash(page *p, const scenario *s, const run_result *r)
+{
+    for (uint32_t i = s->world.stack_size; r->breaches && i-- > 0;) {
+        const char *name = s->world.stack[i].algorithm->name;
+        record crash;
+        if (last_violation(&s->world, i, r->verdicts, false, whole_run).record > 0) {
+            if (!s->stack[i].is_of_user && breaches_find(r->breaches, i, DASIM_NO_CRASH, &crash)) {
+                put_remark(p, "unexplained_violation", "conditions",
+                           g_strdup_printf("%s survives crashes only under the conditions that "
+                                           "`dasim" GLUE "doc" GLUE "%s` names",
+                                           name, name));
+            }
+            return;
+        }
+    }
+}
+
 void put_assumptions(page *p, const scenario *s, const run_result *r)
 {
     put_doubts(p, s, r);
@@ -1243,5 +1261,8 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     }
     if (p->text->len == before_causes) {
         put_unexplained(p, s, r);
+    }
+    if (p->text->len == before_causes) {
+        put_unsurvived_crash(p, s, r);
     }
 }

@@ -429,8 +429,53 @@ static void put_request_without_answer(page *p, const scenario *s, const run_res
     }
 }
 
+/* In `run = { election.bully {}, failure_detector.heartbeat {} }`, bully has no failure detector. */
+static void put_unconnected_component(page *p, const world_config *config, uint32_t provider)
+{
+    const dasim_algorithm *lower = config->stack[provider].algorithm;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        for (uint32_t use = 0; i != provider && a->uses && a->uses[use].service; use++) {
+            const char *service = a->uses[use].service;
+            if (a->uses[use].optional && !(config->stack[i].given >> use & 1) &&
+                service_is(lower->provides, service)) {
+                put_remark(p, "unconnected_component", "not connected",
+                           g_strdup_printf("%s runs beside %s, which does not use it; to connect "
+                                           "them, write %s { %s = %s.%s { ... } }",
+                                           lower->name, a->name, a->name, service, service,
+                                           lower->name));
+                return;
+            }
+        }
+    }
+}
+
+/* Two services side by side can be intended, so only a run with a surprise gets the remark. */
+static void put_unconnected_components(page *p, const scenario *s, const run_result *r)
+{
+    for (uint32_t i = 0; r->exit_status != EXIT_AS_EXPECTED && i < s->world.stack_size; i++) {
+        if (!is_used_by_another(&s->world, i)) {
+            put_unconnected_component(p, &s->world, i);
+        }
+    }
+}
+
+static void put_unchecked_deadlock(page *p, const scenario *s, const run_result *r)
+{
+    const uint32_t lock = property_component(&s->world, &no_phantom_deadlock);
+    if (lock < STACK_MAX && r->breaches && no_phantom_deadlock.missing(&s->world) &&
+        breaches_has_indicated(r->breaches, lock, DASIM_DEADLOCK)) {
+        put_remark(p, "unchecked_deadlock", "not checked",
+                   g_strdup_printf("%s has indicated DEADLOCK; dasim checks such reports only if "
+                                   "the algorithm promises no_phantom_deadlock",
+                                   s->world.stack[lock].algorithm->name));
+    }
+}
+
 void put_weak_tests(page *p, const scenario *s, const run_result *r)
 {
+    put_unconnected_components(p, s, r);
+    put_unchecked_deadlock(p, s, r);
     put_missing_requests(p, s, r);
     put_request_without_answer(p, s, r);
     put_weak_lock_test(p, s, r);

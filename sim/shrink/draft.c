@@ -705,6 +705,26 @@ static int ids_after(const char *text)
     return 0;
 }
 
+/* `out` ends before a member of a group, and `*rest` begins after it. Drops the comma that
+ * separates it from a neighbour. Returns false if it has none. */
+static bool drop_member(GString *out, const char **rest)
+{
+    const char *next = *rest + strspn(*rest, " ");
+    size_t length = out->len;
+    while (length > 0 && out->str[length - 1] == ' ') {
+        length--;
+    }
+    if (*next == ',' && g_ascii_isdigit(next[1 + strspn(next + 1, " ")])) {
+        *rest = next + 1 + strspn(next + 1, " ");
+        return true;
+    }
+    if (*next == '}' && length > 0 && out->str[length - 1] == ',') {
+        g_string_truncate(out, length - 1);
+        return true;
+    }
+    return false;
+}
+
 char *draft_remove_node(const char *text, unsigned node)
 {
     GString *out = g_string_new(NULL);
@@ -715,9 +735,12 @@ char *draft_remove_node(const char *text, unsigned node)
         if (begins_word && g_ascii_isdigit(*at) && ids > 0) {
             char *end;
             guint64 id = g_ascii_strtoull(at, &end, 10);
-            is_named |= id == node;
-            g_string_append_printf(out, "%" G_GUINT64_FORMAT, id - (id > node));
             at = end;
+            if (id == node) {
+                is_named |= ids <= 2 || !drop_member(out, &at);
+            } else {
+                g_string_append_printf(out, "%" G_GUINT64_FORMAT, id - (id > node));
+            }
             ids--;
             continue;
         }

@@ -4,8 +4,10 @@
  * On a shared machine, two long runs in turn differ by more than the 3 % that are to be measured.
  * So they run at the same time on one processor, where the same disturbances hit both, and their
  * processor times are compared (after Bulej et al., "Duet Benchmarking", ICPE 2020). A last figure
- * compares a program with itself: it shows the noise that remains. It does not show differences
- * between builds: two builds of the same source have differed by 3 %.
+ * compares a program with itself: it shows the noise that remains.
+ *
+ * Two files with the same bytes have differed by 10 %, probably because of the places of their pages
+ * in memory. So the long runs use several copies of both programs in turn.
  */
 #define _GNU_SOURCE
 #include "bench.h"
@@ -17,12 +19,39 @@
 #include <stdlib.h>
 #include <sys/wait.h>
 
-enum { SHORT_PAIRS = 101, LONG_PAIRS = 41 };
+enum { SHORT_PAIRS = 101, LONG_PAIRS = 41, COPIES = 7 /* of each program */ };
 
-/* Starts `dasim run` with these arguments. */
-static GPid start_run(const char *const *arguments, bool is_protected)
+static char *program_of(bool is_protected)
 {
-    char *program = in_build(is_protected ? "dasim" : "dasim-unguarded");
+    return in_build(is_protected ? "dasim" : "dasim-unguarded");
+}
+
+/* Returns the name of a new file beside the program, where it finds the same modules. */
+static char *copy_program(bool is_protected, int index)
+{
+    char *program = program_of(is_protected), *bytes = NULL;
+    char *copy = g_strdup_printf("%s.copy%d", program, index);
+    gsize size;
+    if (!g_file_get_contents(program, &bytes, &size, NULL) ||
+        !g_file_set_contents_full(copy, bytes, (gssize)size, G_FILE_SET_CONTENTS_CONSISTENT, 0755,
+                                  NULL)) {
+        fprintf(stderr, "bench: cannot copy %s\n", program);
+        exit(1);
+    }
+    g_free(bytes);
+    g_free(program);
+    return copy;
+}
+
+static void remove_copy(void *copy)
+{
+    remove(copy);
+    g_free(copy);
+}
+
+/* Starts `program run` with these arguments. */
+static GPid start_run(const char *program, const char *const *arguments, bool is_protected)
+{
     GStrvBuilder *builder = g_strv_builder_new();
     g_strv_builder_add_many(builder, program, "run", "--quiet", NULL);
     g_strv_builder_addv(builder, (const char **)(uintptr_t)arguments);
@@ -38,7 +67,6 @@ static GPid start_run(const char *const *arguments, bool is_protected)
     g_strfreev(environment);
     g_strfreev(words);
     g_strv_builder_unref(builder);
-    g_free(program);
     return run;
 }
 
@@ -56,8 +84,10 @@ static double finish_run(GPid run, const char *scenario_file)
 
 static double elapsed_ms(const char *const *arguments, bool is_protected)
 {
+    char *program = program_of(is_protected);
     gint64 begin = g_get_monotonic_time();
-    finish_run(start_run(arguments, is_protected), arguments[0]);
+    finish_run(start_run(program, arguments, is_protected), arguments[0]);
+    g_free(program);
     return (double)(g_get_monotonic_time() - begin) * 1e-3;
 }
 
@@ -76,6 +106,11 @@ static void measure_short(const char *const *arguments)
 static double percent_added(const char *const *arguments, bool second_is_protected)
 {
     double added[LONG_PAIRS];
+    const bool is_protected[] = {false, second_is_protected};
+    GPtrArray *copies = g_ptr_array_new_with_free_func(remove_copy);
+    for (int i = 0; i < 2 * COPIES; i++) {
+        g_ptr_array_add(copies, copy_program(is_protected[i % 2], i));
+    }
     cpu_set_t usual, one;
     sched_getaffinity(0, sizeof usual, &usual);
     CPU_ZERO(&one);
@@ -84,11 +119,13 @@ static double percent_added(const char *const *arguments, bool second_is_protect
     for (int i = 0; i < LONG_PAIRS; i++) {
         GPid runs[2]; /* each starts first in half of the pairs */
         for (int k = i; k < i + 2; k++) {
-            runs[k % 2] = start_run(arguments, k % 2 == 1 && second_is_protected);
+            runs[k % 2] =
+                start_run(copies->pdata[i % COPIES * 2 + k % 2], arguments, is_protected[k % 2]);
         }
         double bare = finish_run(runs[0], arguments[0]);
         added[i] = (finish_run(runs[1], arguments[0]) / bare - 1) * 100;
     }
+    g_ptr_array_unref(copies);
     sched_setaffinity(0, sizeof usual, &usual);
     return median(added, LONG_PAIRS);
 }

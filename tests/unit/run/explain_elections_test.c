@@ -347,3 +347,13 @@ Test (explain_elections, heartbeats_before_the_first_call_are_no_election) {
         "function() end, WON = function(me) me:indicate('LEADER', { leader = 1 }) end } } {} }",
         "time to agree 1.00 ms", true);
 }
+
+#define ELECTED_COORDINATOR(more)                                                                  \
+    "return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '50ms', " more       \
+    "epochs = true, election = election.bully {} }, faults = { at('50ms', crash(2)) }, "           \
+    "workload = lock_clients { clients = { 0 }, think = '100ms', hold = '5ms', entries = 1 } }"
+
+Test (explain_elections, a_crash_that_needs_another_parameter_leads_to_the_description) {
+    expect_words(ELECTED_COORDINATOR(""), "coordinator survives crashes only under", true);
+    expect_words(ELECTED_COORDINATOR("alive_timeout = '1s', "), "survives crashes", false);
+}

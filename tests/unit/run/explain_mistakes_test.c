@@ -326,3 +326,25 @@ Test (explain_mistakes, a_call_that_only_watches_makes_no_settle_too_short) {
         "me:send(m.from, 'P') end } } {}, faults = { at('1s', call(function() end)) } }",
         "ends violated", true);
 }
+
+Test (explain_mistakes, a_detector_beside_its_election_is_named) {
+    expect_words(
+        "return scenario { nodes = 4, duration = '2s', faults = { at('500ms', crash(3)) }, "
+        "run = { election.bully {}, failure_detector.heartbeat {} } }",
+        "heartbeat runs beside bully, which does not use it", true);
+    expect_words("return scenario { nodes = 4, duration = '2s', "
+                 "run = { election.bully {}, failure_detector.heartbeat {} } }",
+                 "runs beside", false);
+}
+
+#define REPORTS_DEADLOCK(promises)                                                                 \
+    "return scenario { nodes = 2, workload = lock_clients { hold = '1ms', entries = 1, "           \
+    "clients = { 0 } }, run = algorithm { name = 'a', provides = 'mutex', " promises               \
+    "on_request = { RELEASE = function() end, ACQUIRE = function(me) me:indicate('DEADLOCK') "     \
+    "me:indicate('GRANTED') end } } {} }"
+
+Test (explain_mistakes, a_report_of_a_deadlock_that_nothing_checks_is_named) {
+    expect_words(REPORTS_DEADLOCK(""), "a has indicated DEADLOCK; dasim checks such reports", true);
+    expect_words(REPORTS_DEADLOCK("promises = { 'no_phantom_deadlock' }, "), "dasim checks such",
+                 false);
+}

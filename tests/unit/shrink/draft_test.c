@@ -128,6 +128,10 @@ Test (draft, nodes_have_lower_ids_if_one_is_removed) {
     changes(draft_remove_node("partition({ 0, 2 }, { 3 }, { lasts = 5 * ms })", 1),
             "partition({ 0, 1 }, { 2 }, { lasts = 5 * ms })");
     cr_expect_null(draft_remove_node("mend(0, 2)", 2));
+    changes(draft_remove_node("partition({ 0, 1 }, { 2, 3 })", 0), "partition({ 0 }, { 1, 2 })");
+    changes(draft_remove_node("partition({0,1},{2,3})", 1), "partition({0},{1,2})");
+    changes(draft_remove_node("partition({ 0 }, { 1, 2, 3 })", 3), "partition({ 0 }, { 1, 2 })");
+    cr_expect_null(draft_remove_node("partition({ 0 }, { 1, 2 })", 0));
 }
 
 Test (draft, an_error_names_the_lines_of_the_original) {
