@@ -13,7 +13,10 @@
 #include <fcntl.h>
 #include <linux/futex.h>
 #include <linux/sockios.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <poll.h>
+#include <signal.h>
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/ioctl.h>
@@ -459,6 +462,11 @@ void call_ends(thread *t)
         thread_continue(t, false);
         return;
     }
+    if (t->call.number == SYS_connect || t->call.number == SYS_listen) { /* see open_socket() */
+        registers_repeat(t->id, &t->call);
+        thread_continue(t, false);
+        return;
+    }
     if (r == NULL) { /* it has sent a signal */
         t->program->has_signals = true;
         t->program->steps += !t->watches;
@@ -521,16 +529,39 @@ static bool is_own_process(const program *p, pid_t process)
     return false;
 }
 
+/* A child that has ended keeps its ID until its parent waits for it. */
+static bool is_ended_child(const program *p, pid_t process)
+{
+    return is_own_process(p, (pid_t)status_number(process, "PPid:"));
+}
+
 /* A program can send signals only to its own processes and to groups that one of them leads. */
 static void send_signal(thread *t, const system_call *c)
 {
     pid_t to = (pid_t)c->arguments[0];
     pid_t owner = to == 0 ? getpgid(t->id) : to < 0 ? -to : to;
-    if (to != -1 && is_own_process(t->program, owner)) {
+    if (to != -1 && (is_own_process(t->program, owner) || is_ended_child(t->program, owner))) {
         thread_continue(t, true);
     } else {
-        answer(t, -EPERM);
+        answer(t, kill(to, 0) != 0 && errno == ESRCH ? -ESRCH : -EPERM);
     }
+}
+
+/* With Nagle's algorithm, TCP can hold back data for 40 ms of real time, in which the program would
+ * seem to wait for ever. So the thread first sets TCP_NODELAY, and then repeats its connect() or
+ * listen(). Accepted sockets inherit the option; other kinds of sockets refuse it. */
+static void open_socket(thread *t, const system_call *c)
+{
+    t->has_set_option = !t->has_set_option;
+    if (t->has_set_option) {
+        const int on = 1;
+        const uint64_t value = registers_free_address(t->id);
+        memory_write(t->id, value, &on, sizeof on);
+        registers_replace(t->id, &(system_call){SYS_setsockopt,
+                                                {c->arguments[0], IPPROTO_TCP, TCP_NODELAY, value,
+                                                 sizeof on}});
+    }
+    thread_continue(t, t->has_set_option);
 }
 
 /* Other requests of ioctl() could change the attributes of a file, or a terminal. */
@@ -622,6 +653,10 @@ void call_begins(thread *t)
         break;
     case SYS_execve: /* only one that fails comes to call_ends() */
         thread_continue(t, true);
+        break;
+    case SYS_connect:
+    case SYS_listen:
+        open_socket(t, &c);
         break;
     case SYS_getrandom:
         give_random_bytes(t, &c);

@@ -46,6 +46,8 @@ static const int calls[] = {
     SYS_fcntl,
     SYS_ioctl,
     SYS_execve,
+    SYS_connect,
+    SYS_listen,
 #ifdef SYS_epoll_pwait2
     SYS_epoll_pwait2,
 #endif

@@ -41,6 +41,7 @@ typedef struct thread {
     uint32_t value;
     bool repeats;        /* WAIT_CALL: the same call is made again */
     bool is_interrupted; /* WAIT_CALL: ... for the last time, because of a signal */
+    bool has_set_option; /* of the socket of its next connect() or listen() */
     uint64_t blocked;    /* its blocked signals before the call is made again */
     uint64_t tried;      /* WAIT_CALL, WAIT_WATCH: `steps` of the program at that time */
     int64_t ahead;       /* WAIT_WATCH: by this time, its clock is fast */
@@ -98,6 +99,8 @@ uint64_t status_number(pid_t id, const char *key);
 bool status_is_blocked(pid_t id);
 /* Is a signal pending that calls a handler or ends the process? */
 bool status_has_signal(pid_t id, uint64_t blocked);
+/* Would this signal stop its process? */
+bool status_is_stopped_by(pid_t id, int signal);
 /* The memory in its files of memfd_create(), except those in the set `counted`. Adds them to it. */
 uint64_t status_memory_files_kib(pid_t id, GHashTable *counted);
 /* Is this a pipe without bytes that still has a writer? */

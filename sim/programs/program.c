@@ -228,7 +228,7 @@ static bool follows_error(const char *line)
     return *line == '\0' || g_ascii_isspace(*line) || strcmp(line, "}") == 0 ||
            g_str_has_prefix(line, "Node.js v") || g_str_has_prefix(line, "Require stack:") ||
            g_str_has_prefix(line, "- /") || g_str_has_prefix(line, "note: ") ||
-           strcmp(line, "stack backtrace:") == 0;
+           strcmp(line, "stack backtrace:") == 0 || g_str_has_prefix(line, "Emitted 'error' event");
 }
 
 /* A line of a stack trace of Java or JavaScript: "    at main (a.js:1:7)", "    at A.f(...)". */
@@ -385,7 +385,8 @@ static const char *find_failure(program *p, threads_end end, const int64_t *wake
     }
     if (end == THREADS_BLOCK) {
         return "its program has waited for 10 s in a call that dasim does not simulate, such as "
-               "reading a socket or writing to a full pipe (call poll() first)";
+               "flock(), reading a socket or a signalfd, or writing to a full pipe (call poll() "
+               "first)";
     }
     if (end == THREADS_RUN_ON) {
         return "its program did not wait for the next line within 10 s";

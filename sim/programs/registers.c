@@ -81,17 +81,37 @@ void registers_set_argument(pid_t thread, int index, uint64_t value)
     set(thread, &r);
 }
 
+/* ARM64 keeps the number of the call that it is about to make outside of the registers. */
+static void set_number(pid_t thread, registers *r, int number)
+{
+    (void)thread, (void)r, (void)number;
+#if defined __x86_64__
+    r->NUMBER = (unsigned long long)number;
+#elif defined NT_ARM_SYSTEM_CALL
+    ptrace(PTRACE_SETREGSET, thread, NT_ARM_SYSTEM_CALL, &(struct iovec){&number, sizeof number});
+#endif
+}
+
+static void set_arguments(registers *r, const system_call *call)
+{
+    for (int i = 0; i < 6; i++) {
+        *argument(r, i) = call->arguments[i];
+    }
+}
+
 void registers_skip(pid_t thread, int64_t result)
 {
     registers r = get(thread);
-#if defined __x86_64__
-    r.NUMBER = (unsigned long long)-1;
-#elif defined NT_ARM_SYSTEM_CALL
-    int none = -1;
-    struct iovec number = {&none, sizeof none};
-    ptrace(PTRACE_SETREGSET, thread, NT_ARM_SYSTEM_CALL, &number);
-#endif
+    set_number(thread, &r, -1);
     r.RESULT = (unsigned long long)result;
+    set(thread, &r);
+}
+
+void registers_replace(pid_t thread, const system_call *call)
+{
+    registers r = get(thread);
+    set_number(thread, &r, (int)call->number);
+    set_arguments(&r, call);
     set(thread, &r);
 }
 
@@ -110,9 +130,7 @@ void registers_set_result(pid_t thread, int64_t result)
 void registers_repeat(pid_t thread, const system_call *call)
 {
     registers r = get(thread);
-    for (int i = 0; i < 6; i++) {
-        *argument(&r, i) = call->arguments[i];
-    }
+    set_arguments(&r, call);
 #if defined __x86_64__
     r.RESULT = (unsigned long long)call->number;
 #endif

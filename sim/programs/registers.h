@@ -20,6 +20,8 @@ system_call registers_call(pid_t thread);
 void registers_set_argument(pid_t thread, int index, uint64_t value);
 /* The call is not made, and has this result. */
 void registers_skip(pid_t thread, int64_t result);
+/* The thread makes this call instead. */
+void registers_replace(pid_t thread, const system_call *call);
 
 /* After the call. */
 int64_t registers_result(pid_t thread);

@@ -52,10 +52,16 @@ static uint64_t signals_of(pid_t id, const char *key)
 
 #define BIT(signal) (UINT64_C(1) << ((signal)-1))
 
+static const uint64_t stopping = BIT(SIGSTOP) | BIT(SIGTSTP) | BIT(SIGTTIN) | BIT(SIGTTOU);
+
+bool status_is_stopped_by(pid_t id, int signal)
+{
+    return (stopping & BIT(signal)) && !(signals_of(id, "SigCgt:") & BIT(signal));
+}
+
 bool status_has_signal(pid_t id, uint64_t blocked)
 {
-    const uint64_t harmless = BIT(SIGCHLD) | BIT(SIGURG) | BIT(SIGWINCH) | BIT(SIGCONT) |
-                              BIT(SIGSTOP) | BIT(SIGTSTP) | BIT(SIGTTIN) | BIT(SIGTTOU);
+    const uint64_t harmless = BIT(SIGCHLD) | BIT(SIGURG) | BIT(SIGWINCH) | BIT(SIGCONT) | stopping;
     uint64_t pending = (signals_of(id, "SigPnd:") | signals_of(id, "ShdPnd:")) & ~blocked;
     return pending != 0 &&
            (pending & ~signals_of(id, "SigIgn:") & (signals_of(id, "SigCgt:") | ~harmless)) != 0;

@@ -128,6 +128,8 @@ static void on_stop(thread *t, int status)
         }
     } else if (was_new) {
         t->state = THREAD_READY;
+    } else if (status_is_stopped_by(t->id, signal)) {
+        ptrace(PTRACE_CONT, t->id, NULL, NULL); /* it runs on, so its parent must not see a stop */
     } else {
         ptrace(PTRACE_CONT, t->id, NULL, (void *)(intptr_t)signal);
     }
