@@ -81,7 +81,7 @@ static bool note_failure(world *w, module_error error, const char *text, uint32_
                                     .component = h->component,
                                     .line = line,
                                     .peer = peer,
-                                    .record = is_of_cause ? w->cause : w->g.records,
+                                    .record = is_of_cause ? w->cause : world_records(w),
                                     .cause = w->cause,
                                     .at = w->g.now};
     int size = snprintf(w->g.failure.text, sizeof w->g.failure.text, "%s", text);

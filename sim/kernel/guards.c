@@ -77,12 +77,19 @@ static const char *explain_undeclared(const world *w, const char *address)
     if (address < (const char *)UNDECLARED_PARAMS || address >= (const char *)UNDECLARED_END) {
         return NULL;
     }
-    return !has_self(w) ? "it used config->params, but there are no .params"
-           : address < (const char *)UNDECLARED_STABLE
-               ? "it used self->params, but there are no .params"
-           : address < (const char *)UNDECLARED_STATE
-               ? "it used self->stable, but there is no .stable_size"
-               : "it used self->state, but there is no .state_size";
+    const dasim_algorithm *a = w->config.stack[w->handler.component].algorithm;
+    if (!has_self(w) || address < (const char *)UNDECLARED_STABLE) {
+        return a->params
+                   ? "it used a parameter, but entry 0 of .params is empty, which ends the list"
+               : has_self(w) ? "it used self->params, but there are no .params"
+                             : "it used config->params, but there are no .params";
+    }
+    if (address < (const char *)UNDECLARED_STATE) {
+        return a->stable_size ? "it used self->stable, but stable_size() has returned 0"
+                              : "it used self->stable, but there is no .stable_size";
+    }
+    return a->state_size ? "it used self->state, but state_size() has returned 0"
+                         : "it used self->state, but there is no .state_size";
 }
 
 /* Did the component read after the end of memory that it may only read? */
@@ -419,21 +426,30 @@ void guard_check_kernel_data(world *w)
     }
 }
 
-/* Does the block contain the address of the input of the handler, or of its envelope? */
-static void check_kept_input(world *w, const char *name, const unsigned char *block, size_t size)
+/* The memory at this address is valid only during the handler; NULL: it is no such address. */
+static const char *temporary_memory_at(const world *w, uint64_t address)
 {
-    const uintptr_t begin = (uintptr_t)w->guarded[GUARDED_INPUT].from;
-    const uintptr_t end = (uintptr_t)&w->view->self;
+    if (address >= (uintptr_t)w->guarded[GUARDED_INPUT].from &&
+        address < (uintptr_t)&w->view->self) {
+        return w->handler.function == ON_MESSAGE ? "the message" : "`arg`";
+    }
+    return address >= w->stack_end && address < (uintptr_t)module_stack() ? "a local variable"
+                                                                          : NULL;
+}
+
+static void check_kept_in(world *w, const char *name, const unsigned char *block, size_t size)
+{
     for (size_t at = 0; at + sizeof(uint64_t) <= size && at < SEARCHED_MAX;
          at += sizeof(uint64_t)) {
         uint64_t word;
         memcpy(&word, block + at, sizeof word);
-        if (word >= begin && word < end) {
+        const char *target = temporary_memory_at(w, word);
+        if (target) {
             char text[sizeof w->g.failure.text];
             snprintf(text, sizeof text,
                      "it kept a pointer to %s at byte %zu of its %s; the pointer is valid only "
                      "until the handler returns, so copy the values",
-                     w->handler.function == ON_MESSAGE ? "the message" : "`arg`", at, name);
+                     target, at, name);
             module_fail_later(w, MODULE_MISUSE, text);
             return;
         }
@@ -449,10 +465,10 @@ static void check_kept_pointers(world *w)
     if (l->algorithm->foreign || sizeof(void *) < sizeof(uint64_t)) {
         return;
     }
-    check_kept_input(w, "state", h->state_end - l->state_size, l->state_size);
+    check_kept_in(w, "state", h->state_end - l->state_size, l->state_size);
     if (l->stable_size > 0) {
-        check_kept_input(w, "stable storage", stable_end_of(w, h->node, l) - l->stable_size,
-                         l->stable_size);
+        check_kept_in(w, "stable storage", stable_end_of(w, h->node, l) - l->stable_size,
+                      l->stable_size);
     }
 }
 

@@ -421,5 +421,7 @@ world_status world_run(world *w, int64_t limit, uint64_t events)
     }
     w->g.stopped = w->g.failed;
     w->cause = 0; /* later actions from outside have no cause */
-    return w->flooded ? WORLD_FLOODED : s.status;
+    /* An endless loop that sends messages is the reason of its flood. */
+    const bool has_looped = w->g.failed && w->g.failure.error == MODULE_LOOP;
+    return w->flooded && !has_looped ? WORLD_FLOODED : s.status;
 }

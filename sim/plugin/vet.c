@@ -532,7 +532,7 @@ static bool vet_operations(const report *r, const dasim_algorithm *a, bool is_re
     return true;
 }
 
-static bool vet_param(const report *r, const dasim_param *p)
+static bool vet_param(const report *r, const dasim_param *p, bool is_first)
 {
     const char *const bounds = "%" G_GINT64_FORMAT " to %" G_GINT64_FORMAT;
     char range[64];
@@ -541,8 +541,8 @@ static bool vet_param(const report *r, const dasim_param *p)
         return refuse(
             r,
             "parameter %s has the unknown unit %u; write a dasim_unit, not the type of a field: "
-            "DASIM_ID for a node, DASIM_DURATION for a time, DASIM_COUNT for a number",
-            p->name, (unsigned)p->unit);
+            "DASIM_ID for a node, DASIM_DURATION for a time, DASIM_COUNT for a number%s",
+            p->name, (unsigned)p->unit, is_first ? "" : VET_LIST_END);
     }
     if (p->unit == DASIM_SWITCH && (p->min < 0 || p->max > 1)) {
         return refuse(r, "parameter %s is a switch, but has the bounds %s instead of 0 to 1",
@@ -594,7 +594,7 @@ static bool vet_params(const report *r, const dasim_algorithm *a)
     name_list list = {.kind = "parameter"};
     for (; p && p->name; p++) {
         if (!add_name(r, &list, p->name) || !vet_flag(r, &p->timely) ||
-            !vet_flag(r, &p->together) || !vet_param(r, p)) {
+            !vet_flag(r, &p->together) || !vet_param(r, p, p == all)) {
             return false;
         }
         for (const dasim_use *use = a->uses; use && use->service; use++) {

@@ -48,7 +48,7 @@ static uint32_t use_count(const dasim_algorithm *a)
     return count;
 }
 
-static void check_promises(lua_State *L, int line, const dasim_algorithm *a);
+static void check_promises(lua_State *L, int line, const dasim_algorithm *a, bool is_module);
 
 static int64_t take_param(lua_State *L, const location *p, const dasim_param *param)
 {
@@ -361,7 +361,7 @@ const char *did_you_mean_algorithm(lua_State *L, const char *name, char buffer[9
 }
 
 /* A promise must be a known property, because dasim would not check a misspelt one. */
-static void check_promises(lua_State *L, int line, const dasim_algorithm *a)
+static void check_promises(lua_State *L, int line, const dasim_algorithm *a, bool is_module)
 {
     for (const char *const *promise = a->promises; promise && *promise; promise++) {
         char hint[96], found[128];
@@ -369,7 +369,10 @@ static void check_promises(lua_State *L, int line, const dasim_algorithm *a)
         if (!g_strv_contains(known, *promise)) {
             did_you_mean(*promise, known, hint);
             fail_at(L, line, "%s.%s promises %s, which is not a property of dasim list%s",
-                    a->provides, a->name, quote(*promise, strlen(*promise), found), hint);
+                    a->provides, a->name, quote(*promise, strlen(*promise), found),
+                    *hint || promise == a->promises || !is_module
+                        ? hint
+                        : "; does .promises end with NULL?");
         }
     }
 }
@@ -385,7 +388,7 @@ static int find_algorithm(lua_State *L)
         return 1;
     }
     const dasim_algorithm *a = load(L, service, name);
-    check_promises(L, line_of_caller(L), a);
+    check_promises(L, line_of_caller(L), a, true);
     component_maker_push(L, a);
     return 1;
 }
@@ -513,7 +516,7 @@ static void lay_out(lua_State *L, component *c, scenario *out)
     }
     const algorithm_declaration *in_lua = declaration_of(script_of(L), c->algorithm);
     if (in_lua) {
-        check_promises(L, in_lua->line_of_promises, &in_lua->algorithm);
+        check_promises(L, in_lua->line_of_promises, &in_lua->algorithm, false);
         c->algorithm = component_new(L, in_lua, lower, c->expected);
     }
     for (uint32_t use = 0; use < use_count(c->algorithm); use++) {
