@@ -1,5 +1,5 @@
 /* Rows end with a line feed, a carriage return or both, and cells with a comma. Spaces around a
- * cell are ignored. A cell in double quotes can contain commas. */
+ * cell are ignored. A cell in double quotes can contain commas, and "" for a quote (RFC 4180). */
 #include "base/transfer.h"
 #include "script/external.h"
 #include "script/data.h"
@@ -269,17 +269,40 @@ static void skip_rows(data *d)
     }
 }
 
+/* The first quote that is not doubled, or the end of the row. */
+static const char *end_of_quoted(const char *text)
+{
+    const char *end = text + strcspn(text, "\"\r\n");
+    while (end[0] == '"' && end[1] == '"') {
+        end += 2 + strcspn(end + 2, "\"\r\n");
+    }
+    return end;
+}
+
+static cell with_single_quotes(lua_State *L, cell doubled)
+{
+    char *text = script_allocate(L, doubled.size);
+    size_t size = 0;
+    for (size_t i = 0; i < doubled.size; i += doubled.text[i] == '"' ? 2 : 1) {
+        text[size++] = doubled.text[i];
+    }
+    return (cell){text, size};
+}
+
 /* Returns false unless the whole cell is in quotes. Otherwise its quotes are part of its text, so
  * that "1";"500" is no number. */
 static bool take_quoted(data *d, cell *c)
 {
-    const char *end = *d->at == '"' ? d->at + 1 + strcspn(d->at + 1, "\"\r\n") : NULL;
+    const char *end = *d->at == '"' ? end_of_quoted(d->at + 1) : NULL;
     const char *next = end && *end == '"' ? end + 1 + strspn(end + 1, " \t") : NULL;
     if (next == NULL || strcspn(next, ",\r\n") > 0) {
         return false;
     }
     c->text = d->at + 1;
     c->size = (size_t)(end - c->text);
+    if (memchr(c->text, '"', c->size)) {
+        *c = with_single_quotes(d->L, *c);
+    }
     d->at = next;
     return true;
 }

@@ -118,3 +118,12 @@ Test (files, random_numbers_and_functions_depend_on_the_seed) {
         scenario_free(s);
     }
 }
+
+Test (files, a_doubled_quote_in_a_cell_is_one_quote) {
+    case_data("delays.csv", ",\"a, \"\"b\"\"\",c\n\"a, \"\"b\"\"\",0,1\nc,1,0\n");
+    scenario *s = load_parts("links = { matrix = matrix('delays.csv', { unit = 'ms' }) },");
+    cr_assert_not_null(s);
+    cr_expect_str_eq(s->place_names[0], "a, \"b\"");
+    cr_expect_str_eq(s->place_names[1], "c");
+    scenario_free(s);
+}
