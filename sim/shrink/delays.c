@@ -78,12 +78,13 @@ static bool set_delays(candidate *c, int64_t usual, const GArray *rules)
     return set_latency(c, usual);
 }
 
-static void round_latency(search *s, int64_t usual)
+/* `max`: the result must not be slower than the random latency could be. */
+static void round_latency(search *s, int64_t usual, int64_t max)
 {
     bool found = false;
     for (int digits = 1; digits <= 3 && !found; digits++) {
         candidate c = candidate_copy(&s->best);
-        set_latency(&c, round_to_digits(usual, digits));
+        set_latency(&c, MIN(round_to_digits(usual, digits), MAX(usual, max)));
         found = search_try(s, c);
     }
 }
@@ -118,7 +119,7 @@ void search_constant_delays(search *s)
             before = many;
         } else if (found) {
             s->has_replaced_fault = delay_faults_in(&before) > 0;
-            round_latency(s, usual);
+            round_latency(s, usual, search_latency_max(s, &before));
         }
         candidate_clear(&before);
         candidate_clear(&c);

@@ -76,8 +76,9 @@ bool draft_is_fault_call(const char *entry);
 GArray *draft_entries_new(void); /* an empty list */
 
 /* A fault or a process in a world without this node: those with higher IDs have moved down. NULL if
- * the text names the node, except as one of several in a group of partition(). Finds IDs where most scenarios have them, as in crash(3) or { to = 3 }:
- * only a run shows whether the text still means the same. */
+ * the text names the node, except as one of several in a group of partition(). Finds IDs where most
+ * scenarios have them, as in crash(3) or { to = 3 }: only a run shows whether the text still means
+ * the same. */
 char *draft_remove_node(const char *text, unsigned node);
 
 /* Replaces the comment at the start of the file. `comment`: lines that begin with "--". */

@@ -30,6 +30,8 @@ typedef struct search {
 bool search_try(search *s, candidate c);
 /* The same with its seed, and then with the seeds 1, 2, ... */
 bool search_try_seeds(search *s, candidate c, uint64_t seeds);
+/* The longest latency that links without a rule can have, in ns. */
+int64_t search_latency_max(search *s, const candidate *c);
 /* Gives a key of the text another value; NULL: removes it. Returns false if the text does not allow
  * that. */
 bool search_set(candidate *c, const char *path, const char *value);

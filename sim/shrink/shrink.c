@@ -560,12 +560,40 @@ static bool computes_fifo(const char *text)
     return computes;
 }
 
+int64_t search_latency_max(search *s, const candidate *c)
+{
+    char *text = candidate_text(c);
+    s->trial.seed = c->seed;
+    scenario *of = text ? trial_load(&s->trial, text, NULL) : NULL;
+    int64_t max = 0;
+    if (of) {
+        const link_quality *usual = &of->world.network.usual;
+        max = duration_after(distribution_sample(&usual->delay, UINT64_MAX),
+                             distribution_sample(&usual->base, UINT64_MAX));
+        scenario_free(of);
+    }
+    g_free(text);
+    return max;
+}
+
+/* With the default latency, the links must not be slower than they can be now: a timeout that
+ * repairs the scenario would not repair the result. */
+static bool can_lose_links(search *s)
+{
+    candidate plain = candidate_copy(&s->best);
+    search_set(&plain, "links", NULL);
+    bool can = !computes_fifo(s->best.text) &&
+               search_latency_max(s, &plain) <= search_latency_max(s, &s->best);
+    candidate_clear(&plain);
+    return can;
+}
+
 /* Removes those of the keys that the failure does not need. */
 static void remove_keys(search *s, const char *const *keys)
 {
     for (; *keys; keys++) {
         char *value = draft_value(s->best.text, *keys);
-        if (value && !(g_str_equal(*keys, "links") && computes_fifo(s->best.text))) {
+        if (value && (!g_str_equal(*keys, "links") || can_lose_links(s))) {
             try_value(s, *keys, NULL);
         }
         g_free(value);
