@@ -20,22 +20,25 @@ enum { HAS_GUARDS = true };
 #endif
 enum { NEAR_BYTES = 8192 }; /* before and after a block: a full check finds writes there */
 
-/* 16 bytes at any address: the compiler uses one instruction for them. */
-typedef uint64_t guard_words __attribute__((vector_size(16), aligned(1), may_alias));
+/* Eight bytes at any address. With vectors instead, a run of short handlers took 1 % longer;
+ * `volatile` keeps the compiler from using them. */
+typedef volatile uint64_t guard_word __attribute__((aligned(1), may_alias));
+#define GUARD_WORD (UINT64_C(0x0101010101010101) * GUARD_PATTERN)
 
 static inline void guard_set(unsigned char *end)
 {
-    const uint64_t pattern = UINT64_C(0x0101010101010101) * GUARD_PATTERN;
-    guard_words *words = (guard_words *)(void *)end;
-    words[0] = words[1] = (guard_words){pattern, pattern};
+    guard_word *words = (guard_word *)(void *)end;
+    words[0] = GUARD_WORD;
+    words[1] = GUARD_WORD;
+    words[2] = GUARD_WORD;
+    words[3] = GUARD_WORD;
 }
 
 static inline bool guard_holds(const unsigned char *end)
 {
-    const uint64_t pattern = UINT64_C(0x0101010101010101) * GUARD_PATTERN;
-    const guard_words *found = (const guard_words *)(const void *)end;
-    guard_words changed = (found[0] ^ pattern) | (found[1] ^ pattern);
-    return (changed[0] | changed[1]) == 0;
+    const guard_word *words = (const guard_word *)(const void *)end;
+    return LIKELY(words[0] == GUARD_WORD) && LIKELY(words[1] == GUARD_WORD) &&
+           LIKELY(words[2] == GUARD_WORD) && LIKELY(words[3] == GUARD_WORD);
 }
 
 /* The guard bytes after the stable storage of a component; NULL: it has none. */
@@ -171,7 +174,7 @@ static ALWAYS_INLINE void handler_begin(world *w, unsigned char *gap, core *c, u
     h->input_size = size;
     if (HAS_GUARDS) {
         guard_set(state_end);
-        if (UNLIKELY(w->g.unchecked-- == 0)) {
+        if (UNLIKELY((int32_t)--w->g.unchecked < 0)) {
             guard_remember(w, gap, input, size);
         }
     }
