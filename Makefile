@@ -54,6 +54,8 @@ HASH_CFLAGS := $(shell pkg-config --cflags libxxhash)
 HASH_LIBS   := $(shell pkg-config --libs libxxhash)
 ZSTD_CFLAGS := $(shell pkg-config --cflags libzstd)
 ZSTD_LIBS   := $(shell pkg-config --libs libzstd)
+STATIC_LIBS := $(shell pkg-config --static --libs glib-2.0 gmodule-no-export-2.0 sqlite3 libxxhash \
+                   libzstd zlib)
 LUA_NAME    := $(shell for n in lua5.4 lua-5.4 lua54 lua; do \
                    pkg-config --exists "$$n >= 5.4" "$$n < 5.5" && echo $$n && break; done)
 LUA_CFLAGS  := $(shell pkg-config --cflags $(LUA_NAME))
@@ -96,8 +98,7 @@ UNIT_LDFLAGS := $(if $(shell command -v ld.gold),-fuse-ld=gold) $(HOST_LDFLAGS) 
     -Wl,--export-dynamic-symbol=mbedtls_x509_crt_parse_file
 # The program contains these libraries if the system has archives of all of them: it then starts in
 # half the time, and also runs where they are not installed.
-contained := $(filter-out -lm -ldl -lrt -lpthread,$(sort $(filter -l%,$(shell pkg-config --static \
-                 --libs glib-2.0 gmodule-no-export-2.0 sqlite3 libxxhash libzstd zlib))))
+contained := $(filter-out -lm -ldl -lrt -lpthread,$(sort $(filter -l%,$(STATIC_LIBS))))
 archives := $(shell for name in $(contained:-l%=%); do $(CC) -print-file-name=lib$$name.a; done)
 PROGRAM_LIBS := $(if $(filter-out /%,$(archives)),$(HOST_LIBS),$(LUA) -Wl,--start-group \
                     $(archives) -Wl,--end-group -static-libgcc -pthread -lm)

@@ -429,7 +429,7 @@ static void put_request_without_answer(page *p, const scenario *s, const run_res
     }
 }
 
-/* In `run = { election.bully {}, failure_detector.heartbeat {} }`, bully has no failure detector. */
+/* With `run = { election.bully {}, failure_detector.heartbeat {} }`, bully has no detector. */
 static void put_unconnected_component(page *p, const world_config *config, uint32_t provider)
 {
     const dasim_algorithm *lower = config->stack[provider].algorithm;

@@ -6,8 +6,8 @@
  * processor times are compared (after Bulej et al., "Duet Benchmarking", ICPE 2020). A last figure
  * compares a program with itself: it shows the noise that remains.
  *
- * Two files with the same bytes have differed by 10 %, probably because of the places of their pages
- * in memory. So the long runs use several copies of both programs in turn.
+ * Two files with the same bytes have differed by 10 %, probably because of the places of their
+ * pages in memory. So the long runs use several copies of both programs in turn.
  */
 #define _GNU_SOURCE
 #include "bench.h"

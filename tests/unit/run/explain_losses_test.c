@@ -1,4 +1,4 @@
-/* What the summary and the JSON object say about lost, copied and overtaken messages, and crashes. */
+/* What the results say about lost, copied and overtaken messages, and about crashes. */
 #include "explanations.h"
 
 Test (explain_losses, a_loss_that_one_more_try_repairs_breaks_no_assumption) {

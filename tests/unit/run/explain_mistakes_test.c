@@ -1,4 +1,4 @@
-/* What the summary and the JSON object say about mistakes in a scenario or an algorithm, and limits. */
+/* What the results say about mistakes in a scenario or an algorithm, and about limits. */
 #include "base/duration.h"
 #include "explanations.h"
 
