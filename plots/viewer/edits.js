@@ -95,7 +95,8 @@ function isOneValue(entry, hidden) {
 }
 
 /* Writes `code` into the table `key = { ... }` of the scenario. A fault comes last, because the random choices of the
- * others depend on their places. Faults that are computed become a list in the list. null: see pathToScenario(). */
+ * others depend on their places. Faults that are computed or have indices become a list in the list.
+ * null: see pathToScenario(). */
 function addToScenario(text, key, code) {
     const path = pathToScenario(outlineOf(text));
     if (!path) {
@@ -107,7 +108,8 @@ function addToScenario(text, key, code) {
         const expect = group.entries.findIndex((candidate) => candidate.key === 'expect');
         return addItem(text, group, `${key} = { ${item} }`, expect > 0 ? expect - 1 : undefined);
     }
-    if (!isPlainTable(entry)) {
+    const hasIndices = () => key === 'faults' && entry.groups[0].entries.some((fault) => fault.key !== '');
+    if (!isPlainTable(entry) || hasIndices()) {
         const { from } = entry.tokens[0], to = endOfValue(entry);
         return replaceRange(text, from, to, `{ ${text.slice(from, to)} or {}, ${item} }`);
     }

@@ -9,6 +9,7 @@
  *   have led to the violation, or follow from what one of these nodes did. An access that the property names, or the
  *   node that was overtaken, is the only such origin of a message that is missing. But if two indications contradict each
  *   other, a delayed message that one of their nodes has missed counts like a lost one.
+ * - A message is not late for a violation of safety if it was sent at the same time: no latency would have been short enough.
  * - If a node crashes several times between the grants to two holders, the first crash comes first: it has lost the earlier grant.
  * - Of the messages in flight, one that was overtaken by the message that caused the violation comes first.
  * - An overtaking explains little if the arrival of the faster message is not in the causal past of the violation.
@@ -380,6 +381,7 @@ function oddMessages(run, scene) {
             continue;
         }
         const isAbsent = isMissing(run, scene, m);
+        const couldArrive = isOver || scene.isLasting || run.at[sent] < run.at[index];
         const by = overtaking[m] >= 0 && run.messageEnd[overtaking[m]] <= index ? overtaking[m] : -1;
         if (by >= 0) {
             const isUnseen = !scene.isLasting && run.messageEnd[by] > scene.reach[to];
@@ -387,7 +389,7 @@ function oddMessages(run, scene) {
             found.push({ kind: 'overtaken', m, by, index: end, weight: WEIGHTS.overtaken + more, at: run.at[end] });
         } else if (own === 0 && scene.reach[from] < 0 && !isDelayed(run, m, latency)) {
             continue;
-        } else if (latency > late && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
+        } else if (latency > late && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
             add('late', Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20));
         } else if (!isOver && isAbsent && !(scene.isElection && serviceOf(run, sent) === 'mutex') && isInvolved(run, scene, m)) {
             const hasExpired = scene.hasTimedOut && !isPausedBetween(run, to, sent, index); /* a pause says more */

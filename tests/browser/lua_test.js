@@ -100,6 +100,7 @@ function faultsAreAdded() {
         'a line for each': ['scenario {\n  faults = {\n    one, -- why\n  },\n}', 'scenario {\n  faults = {\n    one, -- why\n    NEW,\n  },\n}'],
         'no faults': ['scenario {\n  nodes = 2,\n  expect = {},\n}', 'scenario {\n  nodes = 2,\n  faults = { NEW },\n  expect = {},\n}'],
         'a variable': ['scenario { faults = list }', 'scenario { faults = { list or {}, NEW } }'],
+        'a table with indices': ['scenario { faults = { [1] = one } }', 'scenario { faults = { { [1] = one } or {}, NEW } }'],
         'a table that ends in a list': ['scenario { faults = { one, table.unpack(list) } }', 'scenario { faults = { one, { table.unpack(list) }, NEW } }'],
         'a table that ends in a call': ['scenario { faults = { my.faults(3) } }', 'scenario { faults = { { my.faults(3) }, NEW } }'],
         'a table that can end in nil': ['scenario { faults = { a and drop() or nil } }', 'scenario { faults = { { a and drop() or nil }, NEW } }'],
