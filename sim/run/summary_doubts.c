@@ -94,12 +94,17 @@ static void put_replaced_link(page *p, const scenario *s)
     if (found->rule) {
         GString *words = g_string_new(NULL);
         append_link(words, found->rule, found->line);
-        g_string_append(words,
-                        " applies to no link: only the last entry for a link applies, here ");
+        if (found->rate) {
+            g_string_append_printf(words, " sets `%s`, but not all its links use it", found->rate);
+        } else {
+            g_string_append(words, " applies to no link");
+        }
+        g_string_append(words, ": only the last entry for a link applies, here ");
         append_link(words, found->later, found->later_line);
         g_string_append(words, found->is_by_both ? ", with `both`" : "");
         g_string_append(words, "; write all keys of a link into its last entry");
-        put_remark(p, "replaced_link", "link() without effect", g_string_free(words, FALSE));
+        put_remark(p, "replaced_link", found->rate ? "rate not shared" : "link() without effect",
+                   g_string_free(words, FALSE));
     }
 }
 

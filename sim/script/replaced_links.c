@@ -1,5 +1,6 @@
 /*
- * Finds a link() that applies to no link, because later entries match all its links.
+ * Finds a link() that applies to no link, because later entries match all its links. If there is
+ * none, it finds one that gives a node an uplink or a downlink which one of its links does not use.
  *
  * A loop often describes many links, and later entries make exceptions. So the rules that have the
  * same line and the same keys count as one call, which is used if any of its rules applies.
@@ -18,10 +19,13 @@ typedef struct rule_pattern {
 } rule_pattern;
 
 typedef struct rule_search {
+    const link_rule *rules;
     const rule_origin *origins;
     map patterns; /* rule_pattern */
     map used;     /* the keys are those of call_key() */
     uint32_t visits;
+    bool seeks_bypass;     /* the second search; it needs all links of a node with a rate */
+    uint32_t bypassed, by; /* the first rule whose rate a link lacks, and the rule of that link */
 } rule_search;
 
 /* NOBODY becomes 0, because UINT64_MAX is no valid key. */
@@ -40,6 +44,24 @@ static bool is_used(const rule_search *s, uint32_t rule)
     return map_find(&s->used, call_key(s->origins[rule])) != NULL;
 }
 
+/* The key of the rate that all links of the rule share; LINK_KEYS: it has none. */
+static link_key_id shared_rate(const rule_search *s, uint32_t index)
+{
+    const link_rule *rule = &s->rules[index];
+    const link_key_id key = rule->to == NOBODY ? LINK_UPLINK : LINK_DOWNLINK;
+    const bool is_of_node = (rule->from == NOBODY) != (rule->to == NOBODY);
+    return is_of_node && (s->origins[index].keys & LINK_BIT(key)) ? key : LINK_KEYS;
+}
+
+static void note_bypass(rule_search *s, uint32_t matching, uint32_t applied)
+{
+    const link_key_id key = shared_rate(s, matching - 1);
+    if (s->bypassed == 0 && key != LINK_KEYS && !(s->origins[applied - 1].keys & LINK_BIT(key))) {
+        s->bypassed = matching;
+        s->by = applied;
+    }
+}
+
 static void visit_link(rule_search *s, uint32_t from, uint32_t to)
 {
     rule_pattern *matches[4];
@@ -51,6 +73,7 @@ static void visit_link(rule_search *s, uint32_t from, uint32_t to)
     for (size_t i = 0; i < G_N_ELEMENTS(matches); i++) {
         if (matches[i]) {
             matches[i]->applied = applied;
+            note_bypass(s, matches[i]->last, applied);
         }
     }
     if (applied > 0) {
@@ -64,14 +87,20 @@ static void visit_neighbours(void *search, uint32_t a, uint32_t b)
     visit_link(search, b, a);
 }
 
-/* In a full topology: visits the links of a rule until its call is known to be used. */
+static bool needs_visits(const rule_search *s, uint32_t index)
+{
+    const bool is_open = s->seeks_bypass ? s->bypassed == 0 && shared_rate(s, index) != LINK_KEYS
+                                         : !is_used(s, index);
+    return is_open && s->visits < VISITS_MAX;
+}
+
+/* In a full topology: visits the links of a rule until the search has its answer. */
 static void visit_links_of(rule_search *s, const world_config *config, uint32_t index)
 {
     const link_rule *rule = &config->network.rules[index];
     const uint64_t senders = rule->from == NOBODY ? config->nodes : 1;
     const uint64_t receivers = rule->to == NOBODY ? config->nodes : 1;
-    for (uint64_t i = 0; i < senders * receivers && !is_used(s, index) && s->visits < VISITS_MAX;
-         i++, s->visits++) {
+    for (uint64_t i = 0; i < senders * receivers && needs_visits(s, index); i++, s->visits++) {
         uint32_t from = rule->from == NOBODY ? (uint32_t)(i / receivers) : rule->from;
         uint32_t to = rule->to == NOBODY ? (uint32_t)(i % receivers) : rule->to;
         if (from != to) {
@@ -92,6 +121,15 @@ static void visit_links(rule_search *s, const world_config *config)
     }
 }
 
+/* `index` and `later`: indices of rules. */
+static replaced_link replacement(const rule_search *s, uint32_t index, uint32_t later)
+{
+    const rule_origin *first = &s->origins[index], *second = &s->origins[later];
+    return (replaced_link){&s->rules[index - first->is_reverse],
+                           &s->rules[later - second->is_reverse], first->line, second->line,
+                           second->is_reverse};
+}
+
 void find_replaced_link(const rule_origin *origins, scenario *out)
 {
     const link_rule *rules = out->world.network.rules;
@@ -99,7 +137,7 @@ void find_replaced_link(const rule_origin *origins, scenario *out)
     if (count < 2) {
         return;
     }
-    rule_search s = {.origins = origins};
+    rule_search s = {.rules = rules, .origins = origins};
     map_init(&s.patterns, sizeof(rule_pattern));
     map_init(&s.used, sizeof(uint64_t));
     for (uint32_t i = 0; i < count; i++) {
@@ -110,11 +148,17 @@ void find_replaced_link(const rule_origin *origins, scenario *out)
     for (uint32_t i = 0; i < count && s.visits < VISITS_MAX; i++) {
         const rule_pattern *pattern = map_find(&s.patterns, ends_key(rules[i].from, rules[i].to));
         if (pattern->applied > 0 && !is_used(&s, i)) {
-            const rule_origin *later = &origins[pattern->applied - 1];
-            out->replaced_link = (replaced_link){&rules[i - origins[i].is_reverse],
-                                                 &rules[pattern->applied - 1 - later->is_reverse],
-                                                 origins[i].line, later->line, later->is_reverse};
+            out->replaced_link = replacement(&s, i, pattern->applied - 1);
             break;
+        }
+    }
+    if (out->replaced_link.rule == NULL) {
+        s.seeks_bypass = true;
+        s.visits = 0;
+        visit_links(&s, &out->world);
+        if (s.bypassed > 0) {
+            out->replaced_link = replacement(&s, s.bypassed - 1, s.by - 1);
+            out->replaced_link.rate = link_keys[shared_rate(&s, s.bypassed - 1)].name;
         }
     }
     map_clear(&s.patterns);

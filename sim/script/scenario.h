@@ -61,7 +61,8 @@ typedef struct scenario_case {
 typedef struct replaced_link {
     const link_rule *rule, *later; /* NULL: there is none */
     int line, later_line;
-    bool is_by_both; /* `later` replaces it only because of its `both` */
+    bool is_by_both;  /* `later` replaces it only because of its `both` */
+    const char *rate; /* NULL, or `later` replaces it only on some links, which lose this key */
 } replaced_link;
 
 typedef struct scenario {

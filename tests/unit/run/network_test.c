@@ -287,7 +287,18 @@ Test (network, an_entry_that_later_ones_replace_for_all_its_links_gets_a_remark)
     static const char *const cases[][2] = {
         {HEARTBEATS(2) UP_AND_DOWN, words},
         {HEARTBEATS(4) "topology = star(), routing = 'shortest', " UP_AND_DOWN, words},
-        {HEARTBEATS(3) UP_AND_DOWN, NULL},
+        {HEARTBEATS(3) UP_AND_DOWN,
+         "link(1, any()) in line 1 sets `uplink`, but not all its links use it: only the last "
+         "entry for a link applies, here link(any(), 0) in line 1;"},
+        {HEARTBEATS(
+             3) "links = { link(any(), 0, { downlink = '1kB/s' }), link(2, 0, { loss = '1%' }) }",
+         "link(any(), 0) in line 1 sets `downlink`, but not all its links use it"},
+        {HEARTBEATS(3) "links = { link(0, any(), { uplink = '1kB/s' }), link(0, 2, { uplink = "
+                       "'1kB/s', loss = '1%' }) }",
+         NULL},
+        {HEARTBEATS(
+             3) "links = { link(1, any(), { loss = '1%' }), link(any(), 0, { loss = '2%' }) }",
+         NULL},
         {HEARTBEATS(3) "links = { link(0, 1, { loss = '1%' }),\n"
                        "link(any(), any(), { loss = '2%' }) }",
          "here link(any(), any()) in line 2"},
