@@ -24,8 +24,9 @@ void summary_append_doubts(const scenario *s, GString *text);
 void summary_append_command(const scenario *s, uint64_t seed, bool is_untrusted, GString *text);
 
 /* Returns true if a slow message, a pause or a clock can have made a timeout of an algorithm wrong
- * until this moment. The summary says so if a property is violated. */
-bool summary_doubts_timing(const run_result *r, moment_of_run until);
+ * until this moment. The summary says so if a property is violated. If an algorithm declares no
+ * timeout, a message that took at most `usual` ns is not slow; the summary uses 0. */
+bool summary_doubts_timing(const run_result *r, moment_of_run until, int64_t usual);
 
 /* An assumption of a component, with its parameters and the components below it. Returns the words
  * that follow the name and the verb: "assumes that" and "no node crashes", or "can fail if" and "a

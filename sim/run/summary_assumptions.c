@@ -171,7 +171,7 @@ static char *breach_words(const run_result *r, uint32_t component, uint32_t flag
 {
     record first;
     if (flag & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY)) {
-        char *words = timing_words(component, r, until);
+        char *words = timing_words(component, r, until, 0);
         if (words || !component_counts_tries(&world_config_of(r->world)->stack[component])) {
             return words;
         }

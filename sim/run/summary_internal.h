@@ -74,8 +74,8 @@ void put_undelivered(page *p, const metrics *m);
 void put_stray_answers(page *p, const metrics *m);
 
 /* What can have made a timeout of the component wrong until this moment. NULL: nothing. To be
- * freed. */
-char *timing_words(uint32_t component, const run_result *r, moment_of_run until);
+ * freed. For `usual`, see summary_doubts_timing(). */
+char *timing_words(uint32_t component, const run_result *r, moment_of_run until, int64_t usual);
 /* A component with a `lease` can have a parameter `drift`. Then timing_words() leaves out the rates
  * of clocks, and this function returns that assumption with the clocks that have broken it. */
 char *drift_words(uint32_t component, const run_result *r, moment_of_run until);

@@ -34,6 +34,7 @@ typedef struct timing {
     int64_t interval;    /* between two heartbeats of a failure detector; 0: there is none */
     int64_t slowest;     /* delay of a message */
     int64_t fastest;     /* the same */
+    int64_t usual;       /* the same; see summary_doubts_timing() */
     const char *period;  /* of `slowest`, if the run or its metrics have another maximum */
     int64_t slack;       /* a shorter pause is harmless */
     int64_t clock_slack; /* and so is a smaller step of a clock */
@@ -699,8 +700,10 @@ static int64_t time_of_suspects(const timing *t, const run_result *r, moment_of_
  * they wait, so only a much shorter delay is harmless. */
 static bool is_in_time(const timing *t, const run_result *r, int64_t delay)
 {
-    return t->timeout > 0 ? delay < t->timeout / 2
-                          : delay < world_shortest_timer(r->world, t->component) / UNKNOWN_MARGIN;
+    return t->timeout > 0
+               ? delay < t->timeout / 2
+               : delay <= t->usual ||
+                     delay < world_shortest_timer(r->world, t->component) / UNKNOWN_MARGIN;
 }
 
 typedef struct overdue_search {
@@ -759,9 +762,10 @@ static void append_overdue(GString *text, const timing *t, const run_result *r, 
     }
 }
 
-char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
+char *timing_words(uint32_t component, const run_result *r, moment_of_run until, int64_t usual)
 {
     timing t = timing_of(component, r, until.at);
+    t.usual = usual;
     const int64_t sent_until = time_of_suspects(&t, r, until);
     const slow_message slowest = slowest_suspect(&t, r, (moment_of_run){until.record, sent_until});
     GString *text = g_string_new(NULL);
@@ -834,13 +838,13 @@ bool can_have_expired(const run_result *r, int64_t timeout, int64_t until)
     return (step.record > 0 && step.at <= at) || timeout - gain <= at;
 }
 
-bool summary_doubts_timing(const run_result *r, moment_of_run until)
+bool summary_doubts_timing(const run_result *r, moment_of_run until, int64_t usual)
 {
     const world_config *config = world_config_of(r->world);
     bool doubts = false;
     for (uint32_t i = 0; i < config->stack_size && !doubts; i++) {
         if (component_assumes(&config->stack[i]) & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY)) {
-            char *words = timing_words(i, r, until);
+            char *words = timing_words(i, r, until, usual);
             words = words ? words : drift_words(i, r, until);
             doubts = words != NULL;
             g_free(words);

@@ -257,13 +257,13 @@ static bool has_race(const run_result *result)
 
 /* The assumptions that the run has broken. Timeouts count only until the violation `v`, which can
  * be NULL. */
-static uint32_t broken_assumptions(const run_result *result, const run_verdict *v)
+static uint32_t broken_assumptions(const trial *t, const run_result *result, const run_verdict *v)
 {
     bool is_dated = v && !v->property->liveness && v->finding.record > 0;
     moment_of_run until = is_dated ? (moment_of_run){v->finding.record, v->finding.at}
                                    : (moment_of_run){UINT64_MAX, INT64_MAX};
     return breaches_broken(result->breaches, result->world) |
-           (summary_doubts_timing(result, until) ? DASIM_TIMELY : 0);
+           (summary_doubts_timing(result, until, t->usual_latency) ? DASIM_TIMELY : 0);
 }
 
 /* The words that a property() has returned, without numbers, their units, and punctuation. Its
@@ -351,7 +351,7 @@ static bool lacks_request(const run_result *result)
 /* Does the run fail for a reason that the first run has not had? */
 static bool has_new_reason(const trial *t, const run_result *result, const run_verdict *v)
 {
-    return (t->kept & broken_assumptions(result, v)) || loss_of(t, result) > t->loss ||
+    return (t->kept & broken_assumptions(t, result, v)) || loss_of(t, result) > t->loss ||
            (t->must_end && result->status == RUN_LIMIT) ||
            (t->has_requests && v && v->property->liveness && lacks_request(result)) ||
            has_other_words(t, v);
@@ -403,7 +403,9 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->loss = loss_of(t, result);
     /* For a hang, reduce_parts() knows better which processes are needed. */
     t->has_race = (has_failed || v->property != &every_process_ends) && has_race(result);
-    t->kept = ~broken_assumptions(result, has_failed ? NULL : v);
+    t->usual_latency =
+        distribution_sample(&world_config_of(result->world)->network.usual.delay, UINT64_MAX / 2);
+    t->kept = ~broken_assumptions(t, result, has_failed ? NULL : v);
     t->is_safety = !has_failed && !v->property->liveness && !scenario_owns(v->property);
     t->needs_majority = !has_failed && !t->is_safety && (t->kept & DASIM_NO_CRASH);
     t->has_requests = has_failed || !lacks_request(result);
@@ -443,7 +445,7 @@ static draft_outcome take_unless_new(trial *t, const run_result *result, const r
     /* A replay lacks the faults after the violation, so it can break further assumptions: a message
      * that a later crash has destroyed now arrives late. That is no new reason. */
     if (t->is_replay && time_of(v) == t->at) {
-        t->kept &= ~broken_assumptions(result, v);
+        t->kept &= ~broken_assumptions(t, result, v);
         t->loss = MAX(t->loss, loss_of(t, result));
         t->must_end &= result->status != RUN_LIMIT;
     }

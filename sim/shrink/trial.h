@@ -51,6 +51,7 @@ typedef struct trial {
     bool needs_all_work;   /* with fewer requests, a right algorithm may have the failure, too */
     bool needs_majority;   /* a right algorithm may have the failure, too, if no majority is left */
     uint32_t kept;         /* assumptions that it has not broken: DASIM_FIFO, DASIM_TIMELY, ... */
+    int64_t usual_latency; /* the median of its `links`, ns */
     loss_kind loss;        /* the worst one between nodes that work */
     bool must_end;         /* no limit has ended the first run */
     int64_t at;            /* simulated time of the violation; -1: it has none */
