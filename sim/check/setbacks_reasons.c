@@ -362,7 +362,10 @@ moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wai
         if (deferred.number == 0 && wait->release > 0 && found.count == 0 &&
             followups_count_messages(s->followups, wait->since.record) == 1) {
             record end = followups_dead_end_at(s->followups, found.silence.node, wait->release);
-            deferred = end.number > found.silence.number ? end : deferred;
+            if (end.number > found.silence.number) {
+                deferred = end;
+                take_later(&found.since, (moment_of_run){end.number, end.at});
+            }
         }
         if (deferred.number > 0) {
             prepend(s, w, &deferred, text);

@@ -305,7 +305,7 @@ Test (explain_mistakes, a_repair_that_the_end_of_the_clients_has_cancelled_can_s
 }
 
 Test (explain_mistakes, a_server_that_forgets_a_release_is_named_for_it) {
-    expect_words(
+    static const char text[] =
         "return scenario { nodes = 3, workload = lock_clients { think = '5ms', hold = '2ms', "
         "entries = 2, clients = { 1, 2 } }, run = algorithm { name = 'a', provides = 'mutex', "
         "messages = { ASK = 'a', GRANT = 'g', LEAVE = 'l' }, state = { busy = false }, "
@@ -313,8 +313,10 @@ Test (explain_mistakes, a_server_that_forgets_a_release_is_named_for_it) {
         "RELEASE = function(me) me:send(0, 'LEAVE') end }, on_message = { "
         "ASK = function(me, m) if not me.busy then me.busy = true me:send(m.from, 'GRANT') end "
         "end, "
-        "LEAVE = function() end, GRANT = function(me) me:indicate('GRANTED') end } } {} }",
-        "node 0 sent nothing when it received the LEAVE from node 1 at 10.0 ms", true);
+        "LEAVE = function() end, GRANT = function(me) me:indicate('GRANTED') end } } {} }";
+    expect_words(text, "node 0 sent nothing when it received the LEAVE from node 1 at 10.0 ms",
+                 true);
+    expect_words(text, "\"at_ns\":10000000}", true); /* until then, the wait could still end */
 }
 
 Test (explain_mistakes, a_call_that_only_watches_makes_no_settle_too_short) {
