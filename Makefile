@@ -357,7 +357,8 @@ $(BUILD_DIR)/obj/built_in_files.o: $(BUILD_DIR)/built_in_files.c $(STAMP)
 # If a list such as .messages is out of order, its final {0} replaces an entry; the compiler warns.
 # With probes of the stack, a local array with a negative length fills the stack; without them, it
 # would cover the frames of dasim.
-USER_CFLAGS = $(MODULE_CFLAGS) $(call accepts,-ftrivial-auto-var-init=pattern) \
+USER_CFLAGS = $(MODULE_CFLAGS) -DDASIM_KEEP_MISTAKES \
+    $(call accepts,-ftrivial-auto-var-init=pattern) \
     $(call accepts,-Woverride-init) $(call accepts,-fstack-clash-protection) \
     $(call accepts,-fstack-protector-strong -mstack-protector-guard=global)
 $(BUILD_DIR)/%.pc: include/%.pc.in Makefile $(STAMP)

@@ -36,6 +36,12 @@
 #if defined(__GNUC__)
 #pragma GCC diagnostic ignored "-Wmissing-field-initializers"
 #endif
+/* pkg-config defines DASIM_KEEP_MISTAKES. Otherwise gcc removes writes through a pointer without a
+ * value, and loops that leave their array, and dasim cannot name these mistakes. clang refuses
+ * these options, and an older gcc would forget those of the command line. */
+#if defined(DASIM_KEEP_MISTAKES) && !defined(__clang__) && __GNUC__ >= 12
+#pragma GCC optimize("no-tree-pta", "no-aggressive-loop-optimizations")
+#endif
 
 #define DASIM_MAGIC 0x4D534144u /* "DASM" */
 #define DASIM_ABI 7u            /* increases when a structure in this file changes */
