@@ -426,7 +426,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
             judge_relapses(self, w, end, result);
             judge_young_agreement(self, w, end, result);
         }
-        if (end.is_short && highest != NOBODY) {
+        if (end.is_short && end.has_events && highest != NOBODY) {
             judge_unnoticed(self, w, end, result);
         }
         return;

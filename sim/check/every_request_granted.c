@@ -328,6 +328,13 @@ static bool has_cycle_before(const granting *self, const request *from, uint64_t
     return has_reason && reason.holder == NOBODY && reason.since.record < number;
 }
 
+/* A grant to a reader takes nothing from another reader that keeps the resource. */
+static bool is_beside_reader(const granting *self, const request *grant)
+{
+    return wait_graph_node_reads(self->graph, grant->node, grant->resource) &&
+           wait_graph_reader(self->graph, grant->resource, 0) != NOBODY;
+}
+
 /* Finds since when the oldest request is without hope, and puts the reason before the text. */
 static void find_beginning(const granting *self, const world *w, request *oldest,
                            reason_notes *notes, GString *text)
@@ -336,7 +343,8 @@ static void find_beginning(const granting *self, const world *w, request *oldest
     const request *unasked = &self->unasked, first = *oldest;
     GString *why = g_string_new(NULL);
     bool was_unasked = unasked->record > 0 && unasked->resource == oldest->resource &&
-                       !has_cycle_before(self, oldest, unasked->record);
+                       !has_cycle_before(self, oldest, unasked->record) &&
+                       !is_beside_reader(self, unasked);
     if (!was_unasked && wait_graph_reason(self->graph, oldest->node, oldest->resource, &reason)) {
         take_later(&reason.since, (moment_of_run){oldest->record, oldest->since});
         append_reason(self, &reason, why);

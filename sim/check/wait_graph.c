@@ -231,7 +231,9 @@ static uint32_t on_hold(wait_graph *self, uint32_t id, uint32_t resource)
         return NOBODY;
     }
     replace_holders(self, id, resource);
-    self->ends[resource].unreleased = 0;
+    if (!self->ends[resource].crashed_reader || !only_reads(self, id, resource)) {
+        self->ends[resource].unreleased = 0;
+    }
     add(&c->held, resource, self->now);
     add(&self->holders[resource], id, self->now);
     self->has_shared |= self->holders[resource].count > 1;
@@ -246,6 +248,7 @@ static void release(wait_graph *self, uint32_t id, uint32_t resource, bool has_c
         end->at = self->now;
         if (has_crashed) {
             end->crash = end->unreleased = self->now.record;
+            end->crashed_reader = only_reads(self, id, resource);
         }
     }
 }

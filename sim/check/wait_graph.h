@@ -70,6 +70,8 @@ uint32_t wait_graph_process(const wait_graph *g, uint32_t node, uint32_t process
 bool wait_graph_wants(const wait_graph *g, uint32_t node, uint32_t resource);
 /* True if a client of the node holds the resource. */
 bool wait_graph_holds(const wait_graph *g, uint32_t node, uint32_t resource);
+/* Is the last request of the node for the resource only for reading? */
+bool wait_graph_node_reads(const wait_graph *g, uint32_t node, uint32_t resource);
 
 /* When the last client that held a resource lost it, and what happened before. */
 typedef struct lock_end {
@@ -77,6 +79,7 @@ typedef struct lock_end {
     uint64_t crash;      /* the record of the last crash of this or an earlier holder; 0: none */
     uint64_t served;     /* the record of the latest request that was granted */
     uint64_t unreleased; /* `crash`, if no client was granted the resource since then; else 0 */
+    bool crashed_reader; /* that holder only read, so later grants to readers do not count */
 } lock_end;
 
 lock_end wait_graph_last_end(const wait_graph *g, uint32_t resource);

@@ -47,8 +47,6 @@ static inline client *client_at(const wait_graph *self, uint32_t id)
     return &g_array_index(self->clients, client, id);
 }
 
-/* Is the last request of the node for the resource only for reading? */
-bool wait_graph_node_reads(const wait_graph *self, uint32_t node, uint32_t resource);
 /* Does the edge lead from a reader to a reader of another node? */
 bool wait_graph_both_read(const wait_graph *self, wait_edge edge, uint32_t holder);
 /* The number of nodes with a pending request to write the resource. */

@@ -60,6 +60,8 @@ struct breaches {
     GArray *timing;         /* timing_fault */
     map lasting;            /* kind and node -> index in `timing` of the fault that has not ended */
     map joined;             /* node of `late` -> its first BOOT; INT64_MAX: none yet */
+    GArray *first_crashes;  /* record, see breaches_first_crashes() */
+    map crashed;            /* the keys are the nodes of `first_crashes` */
     node_set byzantine;
     map changed_copies; /* SEND of a duplicated message that has arrived changed -> 0 */
     map lost_copies;    /* SEND of a duplicated message -> lost_copies */
@@ -134,6 +136,8 @@ breaches *breaches_new(const world *w)
     map_init(&b->changed_copies, sizeof(int64_t));
     b->byzantine = config->byzantine;
     map_init(&b->joined, sizeof(int64_t));
+    map_init(&b->crashed, sizeof(uint64_t));
+    b->first_crashes = g_array_new(FALSE, FALSE, sizeof(record));
     for (uint32_t i = 0; i < config->late_count; i++) {
         map_put(&b->joined, config->late[i], INT64_MAX);
     }
@@ -196,6 +200,8 @@ void breaches_free(breaches *b)
         map_clear(&b->lost_copies);
         map_clear(&b->changed_copies);
         map_clear(&b->joined);
+        map_clear(&b->crashed);
+        g_array_free(b->first_crashes, TRUE);
     }
     g_free(b);
 }
@@ -222,7 +228,16 @@ bool breaches_is_before_join(const breaches *b, const record *loss)
 
 static void on_crash(breaches *b, const record *r)
 {
-    for (uint32_t i = 0; i < b->count && !node_set_has(b->byzantine, r->node); i++) {
+    if (node_set_has(b->byzantine, r->node)) {
+        return;
+    }
+    if (!map_find(&b->crashed, r->node)) {
+        map_at(&b->crashed, r->node);
+        record first = {0};
+        keep(&first, r);
+        g_array_append_val(b->first_crashes, first);
+    }
+    for (uint32_t i = 0; i < b->count; i++) {
         if (++b->components[i].crashes > b->algorithms[i]->crashes_max) {
             keep(&b->components[i].crash, r);
         }
@@ -767,6 +782,12 @@ const record *breaches_other_loss(const breaches *b, const record *loss)
 const series_log *breaches_loss_series(const breaches *b, uint32_t component)
 {
     return b->components[component].series;
+}
+
+const record *breaches_first_crashes(const breaches *b, uint32_t *count)
+{
+    *count = b->first_crashes->len;
+    return (const record *)(const void *)b->first_crashes->data;
 }
 
 bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record *first)

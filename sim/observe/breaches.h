@@ -37,6 +37,8 @@ bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record 
  * DASIM_RELIABLE if such messages count, too; NULL: there is none. */
 const record *breaches_doubtful_loss(const breaches *b, uint32_t component);
 
+/* The first crash of each node that is not Byzantine, in the order of time. */
+const record *breaches_first_crashes(const breaches *b, uint32_t *count);
 /* Is the receiver of this lost message a node of `late` that had not joined? */
 bool breaches_is_before_join(const breaches *b, const record *loss);
 /* The first loss of the other kind than `loss`: to a node that had not joined, or to any other

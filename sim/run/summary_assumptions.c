@@ -73,9 +73,27 @@ static bool is_until(const record *r, moment_of_run until)
            ((is_missed ? r->cause : r->number) <= until.record || r->at <= until.at);
 }
 
-static char *crash_words(const record *r)
+/* The first crash can be harmless, so the words also name other nodes that have crashed later. */
+static char *crash_words(const run_result *r, const record *first, moment_of_run until)
 {
-    return g_strdup_printf("node %" PRIu32 " crashed at %s", r->node, duration_format(r->at).text);
+    enum { OTHERS_NAMED_MAX = 3 };
+    GString *text = g_string_new(NULL);
+    g_string_printf(text, "node %" PRIu32 " crashed at %s", first->node,
+                    duration_format(first->at).text);
+    uint32_t count, others = 0;
+    const record *all = breaches_first_crashes(r->breaches, &count);
+    for (uint32_t i = 0; i < count && is_until(&all[i], until); i++) {
+        if (all[i].number > first->number && ++others <= OTHERS_NAMED_MAX) {
+            g_string_append_printf(text, ", node %" PRIu32 " at %s", all[i].node,
+                                   duration_format(all[i].at).text);
+        }
+    }
+    if (others > OTHERS_NAMED_MAX) {
+        others -= OTHERS_NAMED_MAX;
+        g_string_append_printf(text, ", and %" PRIu32 " more %s", others,
+                               plural_of(others, "node", "nodes"));
+    }
+    return g_string_free(text, FALSE);
 }
 
 static char *loss_words(const world *w, const record *r)
@@ -189,7 +207,7 @@ static char *breach_words(const run_result *r, uint32_t component, uint32_t flag
             flag == DASIM_RELIABLE ? breaches_doubtful_loss(r->breaches, component) : NULL;
         return loss && is_until(loss, until) ? breaking_loss_words(r, loss, until) : NULL;
     }
-    return flag == DASIM_NO_CRASH   ? crash_words(&first)
+    return flag == DASIM_NO_CRASH   ? crash_words(r, &first, until)
            : flag == DASIM_RELIABLE ? breaking_loss_words(r, &first, until)
                                     : order_words(r, component, &first);
 }
@@ -419,10 +437,9 @@ static void put_assumption(page *p, const scenario *s, uint32_t component, const
 {
     const char *verb;
     char *assumed = summary_assumption(&s->world.stack[component], kind, &verb);
-    char *words = g_strdup_printf("%s; %s%s", assumed, breach,
-                                  verb == can_fail
-                                      ? "; that is the first such fault, and need not be the cause"
-                                      : "");
+    char *words =
+        g_strdup_printf("%s; %s%s", assumed, breach,
+                        verb == can_fail ? "; the first such fault need not be the cause" : "");
     put_broken(p, s, component, verb, words);
     g_free(assumed);
 }

@@ -484,6 +484,7 @@ static void append_fault(GString *text, const timing_fault *f)
 typedef struct causes {
     uint32_t count;
     bool names_slowest; /* together with a clock */
+    bool has_message;   /* the text names a slow message, which `count` leaves out */
     /* The length of the longest pause that is a possible cause and can have delayed the slowest
      * message: the pause has ended before this message was delivered. */
     int64_t longest_pause;
@@ -493,17 +494,24 @@ typedef struct causes {
 static bool begin_cause(GString *text, causes *found)
 {
     if (++found->count <= FAULTS_NAMED_MAX) {
-        g_string_append(text, found->count == 1 ? POSSIBLE_CAUSE : "; " ALSO_POSSIBLE);
+        g_string_append(text, found->count == 1 && !found->has_message ? POSSIBLE_CAUSE
+                                                                       : "; " ALSO_POSSIBLE);
     }
     return found->count <= FAULTS_NAMED_MAX;
 }
 
-static void append_clocks(GString *text, const timing *t, const GArray *all, bool fit_suspicion,
+/* Where a clock stands among the other causes. */
+typedef enum clock_rank { BEFORE_FAULTS, AFTER_FAULTS, AFTER_MESSAGES } clock_rank;
+
+static void append_clocks(GString *text, const timing *t, const GArray *all, clock_rank rank,
                           causes *found)
 {
     for (guint i = 0; i < all->len; i++) {
         const wrong_clock *c = &g_array_index(all, wrong_clock, i);
-        if (c->fits_suspicion == fit_suspicion && begin_cause(text, found)) {
+        const clock_rank own = c->fits_suspicion ? BEFORE_FAULTS
+                               : c->is_unlikely  ? AFTER_MESSAGES
+                                                 : AFTER_FAULTS;
+        if (own == rank && begin_cause(text, found)) {
             found->names_slowest |= append_clock(text, t, c);
         }
     }
@@ -553,16 +561,15 @@ static timing timing_of_clocks(const timing *t, const run_result *r)
     return of_clocks;
 }
 
+/* Leaves out the clocks of the rank AFTER_MESSAGES. */
 static causes append_faults(GString *text, const timing *t, const run_result *r,
-                            moment_of_run until, slow_message slowest)
+                            const GArray *clocks, moment_of_run until, slow_message slowest)
 {
     uint32_t count;
     causes found = {0};
     const timing_fault *all = breaches_timing_faults(r->breaches, &count);
     const timing of_clocks = timing_of_clocks(t, r);
-    GArray *clocks = t->drift < 0 ? wrong_clocks(&of_clocks, r, until)
-                                  : g_array_new(FALSE, FALSE, sizeof(wrong_clock));
-    append_clocks(text, &of_clocks, clocks, true, &found);
+    append_clocks(text, &of_clocks, clocks, BEFORE_FAULTS, &found);
     for (uint32_t i = count; i-- > 0;) {
         const timing_fault *f = &all[i];
         if (f->since.at > until.at ||
@@ -586,9 +593,7 @@ static causes append_faults(GString *text, const timing *t, const run_result *r,
         }
     }
     append_offsets(text, t, r, &found);
-    append_clocks(text, &of_clocks, clocks, false, &found);
-    g_array_free(clocks, TRUE);
-    g_string_append(text, found.count > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
+    append_clocks(text, &of_clocks, clocks, AFTER_FAULTS, &found);
     return found;
 }
 
@@ -703,7 +708,7 @@ static bool is_in_time(const timing *t, const run_result *r, int64_t delay)
     return t->timeout > 0
                ? delay < t->timeout / 2
                : delay <= t->usual ||
-                     delay < world_shortest_timer(r->world, t->component) / UNKNOWN_MARGIN;
+                     delay <= world_shortest_timer(r->world, t->component) / UNKNOWN_MARGIN;
 }
 
 typedef struct overdue_search {
@@ -772,11 +777,15 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until,
     const record overdue =
         find_overdue(&t, r, (moment_of_run){until.record, sent_until}, slowest.delay);
     t.has_overdue = overdue.number > 0;
-    const causes found = append_faults(text, &t, r, until, slowest);
+    const timing of_clocks = timing_of_clocks(&t, r);
+    GArray *clocks = t.drift < 0 ? wrong_clocks(&of_clocks, r, until)
+                                 : g_array_new(FALSE, FALSE, sizeof(wrong_clock));
+    causes found = append_faults(text, &t, r, clocks, until, slowest);
     int64_t delay = slowest.delay - found.longest_pause;
     bool was_in_time = t.was_right || is_in_time(&t, r, delay);
     if (delay > 0 && !was_in_time && !found.names_slowest) {
         bool is_alone = text->len == 0;
+        found.has_message = true;
         /* with a fast answer, or with a timeout that dasim does not know */
         bool can_be_in_time = t.timeout == 0 || slowest.delay < t.timeout - t.fastest;
         g_string_append_printf(text, "%s%sthe slowest message took %s",
@@ -792,6 +801,9 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until,
             g_string_append(text, ": choose a longer one, or shorter delays");
         }
     }
+    append_clocks(text, &of_clocks, clocks, AFTER_MESSAGES, &found);
+    g_array_free(clocks, TRUE);
+    g_string_append(text, found.count > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
     if (found.count > 0 && t.timeout > 0 && t.interval == 0 && t.fastest >= t.timeout - t.fastest) {
         g_string_append_printf(text,
                                "; but even the fastest message took %s, so a message and its "
@@ -817,8 +829,8 @@ char *drift_words(uint32_t component, const run_result *r, moment_of_run until)
     char bound[32];
     g_string_printf(text, "clocks drift by at most `drift`, which is %s; ",
                     quantity_format((quantity){DIMENSION_RATIO, t.drift}, bound));
-    append_clocks(text, &t, clocks, true, &found);
-    append_clocks(text, &t, clocks, false, &found);
+    append_clocks(text, &t, clocks, BEFORE_FAULTS, &found);
+    append_clocks(text, &t, clocks, AFTER_FAULTS, &found);
     g_array_free(clocks, TRUE);
     g_string_append(text, found.count > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
     return g_string_free(text, found.count == 0);

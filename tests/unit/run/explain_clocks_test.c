@@ -306,3 +306,11 @@ Test (explain_clocks, the_slow_clock_of_a_holder_is_named_before_its_timer_expir
         "= { hold = '5ms' } } } }",
         "the slow clock of node 1 lengthens its timers: each 20.0 ms to 28.6 ms", true);
 }
+
+Test (explain_clocks, a_slow_clock_comes_after_a_slow_message) {
+    expect_words(
+        "return scenario { nodes = 3, run = election.bully { timeout = '30ms' }, duration = '1s', "
+        "links = { fifo = true }, faults = { at('100ms', elect(1)), at(0, set_drift(2, '-16%')), "
+        "delay('OK', nth(1), '50ms') } }",
+        "shorter delays; also possible: the slow clock of node 2", true);
+}

@@ -81,7 +81,7 @@ Test (explain_losses, an_algorithm_with_a_remedy_is_not_said_to_assume_that_ther
     expect_words(LOCK("token_ring { regenerate = '30ms' }", "drop('TOKEN', nth(2))"),
                  "token_ring can fail if a message is lost, even with `regenerate`; TOKEN", true);
     expect_words(LOCK("token_ring { regenerate = '30ms' }", "drop('TOKEN', nth(2))"),
-                 "that is the first such fault, and need not be the cause", true);
+                 "the first such fault need not be the cause", true);
     expect_words(LOCK("token_ring {}", "drop('TOKEN', nth(2))"),
                  "token_ring assumes that every message arrives; TOKEN", true);
     expect_words(LOCK(WATCHED(""), "at('20ms', crash(0, { lasts = '2ms' }))"),
@@ -388,4 +388,25 @@ Test (explain_losses, a_crash_is_only_a_possible_cause_of_a_missing_delivery) {
         "return scenario { nodes = 3, run = b {}, duration = '1s', faults = { at(0, crash(2)), "
         "at('1ms', request(0, 'BROADCAST', { value = 7 })) } }",
         "possible cause: node 2 crashed at 0; node 0 has never delivered 7", true);
+}
+
+Test (explain_losses, a_harmless_first_crash_does_not_hide_a_later_one) {
+    expect_words(LOCK("coordinator {}", "at('1ms', crash(2, { lasts = '1ms' })), "
+                                        "at('70ms', crash(0, { lasts = '1ms' }))"),
+                 "no node crashes; node 2 crashed at 1.00 ms, node 0 at 70.0 ms", true);
+}
+
+/* Node 1 reads and never releases, node 2 reads for a while, and node 3 wants to write. */
+#define READERS(faults)                                                                            \
+    "return scenario { nodes = 4, run = mutex.read_write {}, faults = { " faults                   \
+    " }, processes = { "                                                                           \
+    "process(1, function(p) p:lock(0, { shared = true }) p:sleep('20ms') end), "                   \
+    "process(2, function(p) p:sleep('5ms') p:lock(0, { shared = true }) p:unlock(0) end), "        \
+    "process(3, function(p) p:sleep('30ms') p:lock(0) p:unlock(0) end) } }"
+
+Test (explain_losses, a_second_reader_does_not_hide_the_one_that_keeps_the_resource) {
+    expect_words(READERS("duplicate('GRANT', nth(2), '10ms')"), "node 1 has held resource 0 since",
+                 true);
+    expect_words(READERS("at('3ms', crash(1)), at('25ms', crash(2))"),
+                 "possible cause: node 1 crashed at 3.00 ms while it held resource 0", true);
 }

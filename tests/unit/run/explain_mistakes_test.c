@@ -350,3 +350,12 @@ Test (explain_mistakes, a_report_of_a_deadlock_that_nothing_checks_is_named) {
     expect_words(REPORTS_DEADLOCK("promises = { 'no_phantom_deadlock' }, "), "dasim checks such",
                  false);
 }
+
+Test (explain_mistakes, a_change_of_a_clock_after_the_last_event_calls_no_election) {
+    expect_words("return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '15ms', "
+                 "epochs = true, election = election.bully {} }, expect = { agreement_on_leader = "
+                 "'holds' }, "
+                 "workload = lock_clients { hold = '5ms', entries = 2 }, "
+                 "faults = { at('200ms', set_drift(1, '1%')) } }",
+                 "agreement_on_leader holds", true);
+}
