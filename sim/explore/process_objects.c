@@ -769,7 +769,11 @@ void process_steps_describe(const process_steps *p, uint32_t number, uint32_t gi
         g_string_append(text, a && a->call.value < 0 ? ", which fails" : "");
     } else {
         const position *at = &g_array_index(p->positions, position, number / 2);
-        g_string_append_printf(text, "%s %s", at->woken_at ? "continues" : "calls", at->words);
+        g_string_append_printf(text, "%s %s",
+                               at->woken_at || at->has_written ? "continues" : "calls", at->words);
+        if (at->has_written) { /* the write does not fail, even if this part does */
+            return;
+        }
         if (c->op == DASIM_OUTPUT) {
             append_output(c, text);
         }

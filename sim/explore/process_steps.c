@@ -316,6 +316,8 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
         new.words = error                       ? g_strdup(error->message)
                     : o->kind == OPERATION_CALL ? scenario_process_call(p->scenario, process)
                                                 : NULL;
+        new.has_written =
+            o->kind == OPERATION_CALL &&scenario_process_has_written(p->scenario, process);
         process_find_access(p, &new.view);
         note_broken_pipe(p, process, o, before);
         process_note_role(p, &new);

@@ -15,6 +15,7 @@ typedef struct position {
     uint32_t opened;         /* on this way, the latest position after a new descriptor; 0: none */
     uint32_t known;          /* a bit for each component that the process has called */
     uint32_t woken_at;       /* it is a copy of this position, for a woken writer; 0: no copy */
+    bool has_written;        /* the call is a further part of a long write */
     process_view view;
     char *words; /* "p:open("fifo")"; PROCESS_FAILS: the error; else NULL */
 } position;

@@ -835,6 +835,11 @@ bool scenario_process_needs_lock_or_room(const scenario *of, uint32_t process)
     return a->size == 0 && a->descriptor && a->descriptor->kind != DESCRIPTOR_SEMAPHORE;
 }
 
+bool scenario_process_has_written(const scenario *of, uint32_t process)
+{
+    return of->script->processes[process]->call->written > 0;
+}
+
 char *scenario_process_call(const scenario *of, uint32_t process)
 {
     const call_asked *a = &of->script->processes[process]->call->asked;

@@ -272,6 +272,8 @@ uint32_t scenario_process_node(const scenario *s, uint32_t process);
 GArray *scenario_names(const scenario *s);
 /* The pending system call, for example "p:read(pipe 3)"; the caller frees it. */
 char *scenario_process_call(const scenario *s, uint32_t process);
+/* Is this call a further part of a long write? */
+bool scenario_process_has_written(const scenario *s, uint32_t process);
 /* Does this call wait for a mutex, a monitor or the lock of a file, or for room? */
 bool scenario_process_needs_lock_or_room(const scenario *s, uint32_t process);
 /* "client (line 4): p:connect(socket 3) failed with ECONNREFUSED": one for each line, call and

@@ -503,7 +503,7 @@ int64_t stream_send(dasim_node *self, wait *w, socket *s, const uint8_t *text)
         int64_t error = s->error ? socket_take_error(s) : -DASIM_EPIPE;
         return w->done ? w->done : error;
     }
-    if (w->done) {
+    if (w->done || (w->call.flags & DASIM_CALL_CONTINUES)) { /* the next call gets the error */
         return w->done;
     }
     if (s->phase == CONNECTING) {
