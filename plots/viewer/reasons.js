@@ -667,7 +667,7 @@ function withDamageBeside(run, reasons) {
 /* Many algorithms do not survive a recovery, so it stands beside the best reason if that is a message, a clock or a pause, unless the property
  * names it, the message was lost after the recovery, or a timeout has expired during the pause of a holder.
  * Correct algorithms survive slow messages, so the recovery comes
- * before one that had arrived before the crash. The second of the two gets `isAlternative`. */
+ * before one that had arrived before the crash, and before any if the crash has lost the stable storage. The second of the two gets `isAlternative`. */
 function withRecovery(run, scene, reasons) {
     const [best] = reasons, recovery = reasons.find(({ kind, fault }) => kind === 'crash' && !fault.isLate && !fault.lasts && fault.to <= scene.index);
     const isDoubtful = (reason) => reason.m !== undefined || reason.kind === 'clock' || (reason.kind === 'pause' && !isHolderTimedOut(run, scene, reason));
@@ -675,7 +675,8 @@ function withRecovery(run, scene, reasons) {
         return reasons;
     }
     const end = isSlowMessage(best) ? run.messageEnd[best.m] : -1;
-    const [first, second] = end >= 0 && end < recovery.index ? [recovery, best] : [best, recovery];
+    const isWiped = [recovery.fault.from, recovery.fault.to].some((i) => run.what[run.whatOf[i]].label === 'STABLE_LOST');
+    const [first, second] = end >= 0 && (end < recovery.index || isWiped) ? [recovery, best] : [best, recovery];
     return [first, { ...second, isAlternative: true }, ...reasons.filter((reason) => reason !== best && reason !== recovery)];
 }
 

@@ -94,6 +94,7 @@ const CAUSES = {
     crash_between_sends: /Before that, node 0 crashed at/,
     changed_once: /was changed on its way\.$/,
     slow_afterwards: /recovered at 300 ms without its volatile state\.$/,
+    wiped_disk: /Before that, node 0 crashed at 5\.00 ms .* without its state\. Another possible cause: PLUS /,
     two_times: /^Node 0 hears at 1\.00 ms, node 1 at 2\.00 ms\./,
     cut_and_pauses: /At the end of the run, node 1 is still paused, node 2 is still paused\.$/,
     two_copies: /Another possible cause: REQUEST .* twice, the second time at 31\.0 ms\.$/,
