@@ -635,9 +635,12 @@ const property atomic_register = {
     .statement =
         "one order in real time explains all reads, writes and compare-and-sets of a value "
         "that is 0 or -1 (none) at first",
-    .detail = "Reads are READ and READ_OK. A register does not need CAS. If the requests have a\n"
-              "field `key`, each key is a register of its own. A record is none if its nodes are\n"
-              "`nobody` and the rest is 0, or without nodes, if all its numbers are -1.",
+    .detail =
+        "Reads are READ and READ_OK. A register does not need CAS. If the requests have a\n"
+        "field `key`, each key is a register of its own. A record is none if its nodes are\n"
+        "`nobody` and the rest is 0, or without nodes, if all its numbers are -1.\n"
+        "A second READ_OK for one READ must repeat the value of the first, although no client\n"
+        "takes it: if a message can arrive twice, indicate only the first answer.",
     .reference = "Maelstrom, doc/workloads.md, lin-kv",
     .operations = &of_registers,
     .missing = missing,

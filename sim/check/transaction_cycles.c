@@ -146,11 +146,15 @@ void transactions_depend_on_time(transactions *self)
 static const char *anomaly_of(const GArray *cycle, const char *of_several)
 {
     unsigned kinds = 0;
-    guint missed = 0;
+    guint missed = 0, demanded = 0;
     for (guint i = 0; i < cycle->len; i++) {
         unsigned kind = g_array_index(cycle, dependency, i).kind;
         kinds |= kind;
         missed += kind == RW;
+        demanded += kind == WW_DEMANDED;
+    }
+    if (missed == 0 && demanded > 0) { /* no read shows these orders, but each has missed a value */
+        return demanded > 1 ? "G2-item" : "G-single";
     }
     return missed > 1 ? of_several : missed == 1 ? "G-single" : kinds & WR ? "G1c" : "G0";
 }

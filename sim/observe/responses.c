@@ -13,6 +13,7 @@
 enum { EARLY_AWAITED = 1, EARLY_DELAYED = 2 }; /* bits */
 
 struct responses {
+    const world *world;
     const dasim_algorithm *algorithms[STACK_MAX]; /* NULL: its service has no answers */
     uint32_t *open_counts;                        /* by node */
     int64_t *early_until;    /* by node: the last answer to a request from the warm-up */
@@ -48,6 +49,7 @@ responses *responses_new(const world *w)
         x->early_until = g_new0(int64_t, config->nodes);
         x->early_awaited = g_new0(uint32_t, config->nodes);
         map_init(&x->early, sizeof(int64_t));
+        x->world = w;
         x->nodes = config->nodes;
         x->answering = config->answering;
         x->work_ends_at = INT64_MAX;
@@ -92,14 +94,19 @@ static bool on_answer(responses *x, const record *r, uint32_t op, int64_t *since
     const paired pair = pairing_answer(x->pairing, r, op);
     end_request(x, r->node, pair.request);
     x->given[r->component] |= r->type - DASIM_OWN < 64 ? UINT64_C(1) << (r->type - DASIM_OWN) : 0;
-    x->guessed_at = pair.is_guessed ? r->at : x->guessed_at;
     if (x->last_ended == 0) {
         ++*(pair.is_skipped ? &x->late_answers : &x->stray_answers);
         return false;
     }
     x->open_counts[r->node]--;
     x->open_count--;
-    return map_take(&x->unanswered, x->last_ended, since);
+    const bool is_known = map_take(&x->unanswered, x->last_ended, since);
+    const int64_t final_from = world_clients_stopped_from(x->world);
+    const bool is_final_read = is_known && final_from > 0 && *since >= final_from;
+    if (pair.is_guessed && (pair.has_rival || !is_final_read)) { /* that has no response time */
+        x->guessed_at = r->at;
+    }
+    return is_known;
 }
 
 static void on_process(responses *x, const record *r)

@@ -239,3 +239,20 @@ Test (explain_answers, final_reads_cancel_no_fault_that_can_violate_safety) {
 Test (explain_answers, a_call_that_only_watches_postpones_no_final_read) {
     expect_words(GOSSIP("no_creation", "at('20s', call(function() end))"), "did not happen", true);
 }
+
+/* One timer answers all reads, so the final ones follow from an old request. */
+Test (explain_answers, a_final_read_makes_no_response_time_a_guess) {
+    expect_words(
+        "local a = algorithm { name = 'a', provides = 'a', requests = { WRITE = { value = 0 }, "
+        "READ = {} }, "
+        "indications = { WRITE_OK = {}, READ_OK = { value = 0 } }, answers = { WRITE = 'WRITE_OK', "
+        "READ = 'READ_OK' }, "
+        "state = { reads = false, runs = false }, on_timer = { tick = function(me) "
+        "if me.reads then me.reads = false me:indicate('READ_OK') end me:arm('tick', '100ms') end "
+        "}, "
+        "on_request = { WRITE = function(me) me:indicate('WRITE_OK') end, READ = function(me) "
+        "me.reads = true if not me.runs then me.runs = true me:arm('tick', '100ms') end end } } "
+        "return scenario { nodes = 1, run = a {}, workload = request_clients { think = '10ms', "
+        "requests = 6, reads = '50%' } }",
+        "guessed pairs", false);
+}
