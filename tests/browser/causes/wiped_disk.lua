@@ -1,6 +1,7 @@
 -- The crash loses the first addition. The second one is only slow.
 local sum = algorithm {
-  name = "sum", provides = "sum", requests = { TELL = {}, ASK = {} }, indications = { SUM = { value = 0 } },
+  name = "sum", provides = "sum", requests = { TELL = {}, ASK = {} },
+  indications = { SUM = { value = 0 } },
   messages = { PLUS = {} }, stable = { count = 0 },
   on_request = {
     TELL = function(me) me:send(0, "PLUS") end,
