@@ -6,7 +6,7 @@
 #include <string.h>
 
 static const option options[] = {
-    {"to", "FORMAT", "one of the formats below (default: by the end of the file name)"},
+    {"to", "FORMAT", "a format that --help lists (default: by the end of the file name)"},
     {"out", "FILE", "or -o FILE: file to write (default: standard output); may be repeated"},
     {"no-state", NULL, "for .dtrace, .html and .svg: without the states of nodes"},
     {"trace-limit", "SIZE", "cut files near this size, a page before compression (default: 500MB)"},

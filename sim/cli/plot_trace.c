@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-enum { SHORTEST = 1000 }; /* time that a figure shows, in ns */
+enum { INSTANT_LENGTH = 1000 }; /* time that the figure of an instant shows, in ns */
 
 typedef struct trace_figures {
     plot_job *job;
@@ -67,7 +67,12 @@ static void draw_in_flight(const trace_figures *t)
 {
     const plot_job *job = t->job;
     GString *s = g_string_new(NULL);
-    bool is_short = t->seen.until < INT64_C(10000000000);
+    static const char *const units[] = {"s", "ms", "us", "ns"};
+    size_t unit = 0;
+    int scale = 1; /* of seconds */
+    for (; unit + 1 < G_N_ELEMENTS(units) && t->seen.until < INT64_C(10000000000) / scale; unit++) {
+        scale *= 1000;
+    }
     const char *question = *t->about->question ? t->about->question : t->about->scenario;
     bool is_part = t->seen.nodes->len > 0 || t->seen.types->len > 0;
     GString *details = g_string_new(NULL);
@@ -87,7 +92,7 @@ static void draw_in_flight(const trace_figures *t)
     g_string_append_printf(s,
                            "set datafile separator ','\nflight = '" GNUPLOT_TABLE "'\n"
                            "set xlabel 'simulated time (%s)'\nscale = %d\nfirst = scale * ",
-                           is_short ? "ms" : "s", is_short ? 1000 : 1);
+                           units[unit], scale);
     append_seconds(s, MAX(t->seen.from, 0));
     g_string_append(s, "\nlast = scale * ");
     append_seconds(s, t->seen.until);
@@ -187,16 +192,19 @@ static void replay(trace_figures *t, native_trace *trace, world *w)
     } else if (!writing_close(&t->in_flight)) {
         t->job->status = EXIT_FILE;
     }
-    t->seen.until = MIN(t->seen.until, MAX(ended_at, t->seen.from + SHORTEST));
+    t->seen.until = MIN(t->seen.until,
+                        ended_at > MAX(t->seen.from, 0) ? ended_at : t->seen.from + INSTANT_LENGTH);
 }
 
-/* gnuplot draws no axis without length, so an instant becomes a microsecond. */
+/* gnuplot draws no axis without length, so an instant becomes a microsecond. It computes with
+ * 15 digits, so late in a long run a few nanoseconds are an instant, too. */
 static void lengthen(window *seen, const native_trace *trace)
 {
     int64_t ended_at = native_fault(trace) ? INT64_MAX : native_end(trace)->ended_at;
-    if (MIN(seen->until, ended_at) - SHORTEST < MAX(seen->from, 0)) {
-        seen->from = MAX(MIN(seen->from, ended_at - SHORTEST), 0);
-        seen->until = seen->from + SHORTEST;
+    const int64_t shortest = CLAMP(seen->from / INT64_C(1000000000000), 1, INSTANT_LENGTH);
+    if (MIN(seen->until, ended_at) - shortest < MAX(seen->from, 0)) {
+        seen->from = MAX(MIN(seen->from, ended_at - INSTANT_LENGTH), 0);
+        seen->until = seen->from + INSTANT_LENGTH;
     }
 }
 

@@ -257,7 +257,8 @@ static void on_end_of_message(diagram *d, const record *r, bool selected)
         keep(d, early);
     }
     message_arrow *message = arrow_of(d, r->cause);
-    if (message && message->fate != MESSAGE_IN_FLIGHT) { /* this is another copy */
+    const bool is_other_copy = message && message->fate != MESSAGE_IN_FLIGHT;
+    if (is_other_copy && (selected || message->is_selected)) {
         message_arrow copy = *message;
         copy.fate = MESSAGE_IN_FLIGHT;
         copy.is_duplicate = is_duplicate;

@@ -444,8 +444,9 @@ static void draw_cut(drawing *d, const interval *cut, uint32_t node, const char 
     g_free(text);
 }
 
-/* A cut is drawn at its sender or, if the diagram has no such single node, at its receivers. Then
- * one cut can need a strip at each node, so these strips have their own limit. */
+/* A cut is drawn at its sender or, if the diagram has no such single node, at its receivers; if it
+ * has no line for the only receiver either, at all senders. Then one cut can need a strip at each
+ * node, so these strips have their own limit. */
 void diagram_draw_cuts(drawing *d)
 {
     enum { STRIPS_MAX = 5000 };
@@ -460,10 +461,14 @@ void diagram_draw_cuts(drawing *d)
             draw_cut(d, i, i->node, "to", i->peer);
             continue;
         }
-        uint32_t end = i->peer == NOBODY ? p->nodes : i->peer + 1;
-        for (uint32_t node = i->peer == NOBODY ? 0 : i->peer; node < end; node++) {
+        const bool is_at_senders =
+            i->node == NOBODY && i->peer != NOBODY && d->lane_of[i->peer] < 0;
+        const bool is_at_all = i->peer == NOBODY || is_at_senders;
+        for (uint32_t node = is_at_all ? 0 : i->peer; node < (is_at_all ? p->nodes : i->peer + 1);
+             node++) {
             if (d->lane_of[node] >= 0 && ++strips <= STRIPS_MAX) {
-                draw_cut(d, i, node, "from", i->node);
+                draw_cut(d, i, node, is_at_senders ? "to" : "from",
+                         is_at_senders ? i->peer : i->node);
             }
         }
     }

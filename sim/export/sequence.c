@@ -170,7 +170,8 @@ static void arrow(sequence *s, const world *w, const record *r, bool is_duplicat
     g_string_append(s->out.text, is_duplicate ? ", duplicate" : "");
     append_order(s, r, from, to);
     if (is_in_flight) {
-        g_string_append_printf(s->out.text, ", in flight until %s", duration_format(r->at).text);
+        g_string_append_printf(s->out.text, ", in flight until %s",
+                               duration_format_beside(r->at, s->window->until).text);
     }
     if (r->reason != REASON_NONE) {
         g_string_append_printf(s->out.text, is_lost ? ", lost: %s" : ", %s",
