@@ -294,15 +294,16 @@ static void name_unasked(const granting *self, const world *w, const request *ol
 {
     const request *unasked = &self->unasked;
     const lock_end end = wait_graph_last_end(self->graph, oldest->resource);
-    const endless_wait wait = {oldest->node,
-                               oldest->resource,
-                               {oldest->record, oldest->since},
-                               end.served,
-                               end.crash,
-                               .unreleased = end.unreleased,
-                               .release = end.at.record};
+    endless_wait wait = {oldest->node,
+                         oldest->resource,
+                         {oldest->record, oldest->since},
+                         end.served,
+                         end.crash,
+                         .unreleased = end.unreleased,
+                         .release = end.at.record};
     closeness closest;
-    setbacks_date(self->setbacks, w, &wait, &closest);
+    wait.has_earlier_cause = setbacks_date(self->setbacks, w, &wait, &closest).record >
+                             MAX(oldest->record, unasked->record);
     if (closest < FAULT_NEAR) {
         setbacks_name_crash(self->setbacks, w, self->unasked_crash, false, text);
     }

@@ -78,7 +78,8 @@ typedef struct endless_wait {
     /* With setbacks_separate(), if `since` is no request: the record of the request that has led to
      * it; 0: none is known. */
     uint64_t request;
-    uint64_t release; /* the record with which the last holder lost the resource; 0: none */
+    uint64_t release;       /* the record with which the last holder lost the resource; 0: none */
+    bool has_earlier_cause; /* the caller names one, so a fault is only another possible cause */
 } endless_wait;
 
 typedef enum closeness {

@@ -303,8 +303,8 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
     const bool is_of_other_request = wait->resource == NOBODY &&
                                      found->closest[0].record.kind == RECORD_LOST &&
                                      found->closest[0].closeness < FAULT_DIRECT;
-    bool is_uncertain = wait->is_common || is_of_other_request || is_doubtful(found) ||
-                        found->closest[0].is_doubtful || can_miss_message ||
+    bool is_uncertain = wait->is_common || wait->has_earlier_cause || is_of_other_request ||
+                        is_doubtful(found) || found->closest[0].is_doubtful || can_miss_message ||
                         can_fail_by_timing(s, w);
     char held[48];
     g_snprintf(held, sizeof held, " while it held resource %" PRIu32 "; ", wait->resource);

@@ -176,6 +176,13 @@ static bool is_of_outage(const record *loss)
            loss->reason == REASON_PARTITION;
 }
 
+/* That another node was served without a link to the waiting one says nothing about this wait. */
+static bool is_for_other_node(const ranking *k, const setback *loss)
+{
+    const uint32_t node = k->wait->node;
+    return loss->request.node != node && (loss->record.node == node || loss->record.peer == node);
+}
+
 static void rank_way(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
@@ -184,7 +191,8 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     const setback first = effective_loss(k, lost->first), last = effective_loss(k, lost->last);
     const setback original = effective_loss(k, lost->original);
     const bool has_survived = k->wait->resource == NOBODY && is_of_outage(&first.record) &&
-                              first.fault == last.fault && was_served_despite(k->of, &first);
+                              first.fault == last.fault && was_served_despite(k->of, &first) &&
+                              !is_for_other_node(k, &first);
     const closeness most = has_survived ? FAULT_SURVIVED : FAULT_DIRECT;
     if (!is_tolerated(k, &first)) {
         rank(k, &first, MIN(most, closeness_of_loss(k->of, k->wait, &first)));

@@ -171,6 +171,7 @@ typedef struct processes_config {
     /* Is the process meant to go on for ever? NULL: none is. */
     bool (*serves)(void *context, uint32_t process);
     bool has_duration; /* of the run: servers go on until then */
+    uint32_t of_user;  /* a bit for each component that is no module of dasim */
 } processes_config;
 
 typedef struct processes processes;

@@ -46,6 +46,7 @@ typedef struct process_period {
     uint16_t compared;          /* number of positions that were compared after the window */
     uint16_t is_confirmed;      /* a second period has had the answers of the first one */
     uint32_t can_change;   /* a component could later give another answer to one of the steps */
+    uint64_t states;       /* of the components of the user, at the first step: a checksum */
     int64_t began, lasts;  /* this period; ns of the one before */
     uint64_t runs, before; /* `runs` of the state: when the position was compared, and one period
                             * ago */

@@ -20,7 +20,8 @@
  * A component can change its answer because time passes, for example when a lease ends. It reads
  * the clock for this, which nobody sees; but the durations are among its parameters. So a loop that
  * asks components must go on for longer than all of these, unless all its answers are final, such
- * as the end of a stream.
+ * as the end of a stream. A component of the user can have any limit in its code. So such a loop is
+ * not certain if this component has read its clock, or if it changes its state in each period.
  *
  * A timeout changes nothing only if the attempts together are like one long wait. So it is with a
  * resource, as long as the request of the node is pending. A grant that comes too late ends this
@@ -49,6 +50,7 @@
 
 #include "base/duration.h"
 #include "base/rng.h"
+#include "kernel/short_timers.h"
 
 #include <string.h>
 
@@ -101,10 +103,32 @@ static bool is_unchanged(const processes *self, const world *w, uint32_t id)
                 : l->changes == s->change.count);
 }
 
+static bool user_reads_clock(const processes *self, const world *w)
+{
+    bool reads = false;
+    for (uint32_t i = 0; self->config.of_user >> i != 0 && !reads; i++) {
+        reads = (self->config.of_user >> i & 1) && world_has_read_clock(w, i);
+    }
+    return reads;
+}
+
+/* A checksum of the states and random draws of the components of the user. */
+static uint64_t states_of_user(const processes *self, const world *w)
+{
+    uint64_t sum = 0;
+    for (uint32_t node = 0; self->config.of_user != 0 && node < world_nodes(w); node++) {
+        sum += world_hash_of_node(w, node, self->config.of_user);
+    }
+    return sum;
+}
+
 /* The answers of components would have changed by now if time alone could change them. */
 static bool has_lasted(const processes *self, const world *w, uint32_t id)
 {
     const process_loop *l = &process_state_of(self, w)->processes[id].loop;
+    if (l->looks.can_change && user_reads_clock(self, w)) {
+        return false;
+    }
     if (!l->looks.can_change || self->patience == 0) {
         return true;
     }
@@ -240,8 +264,10 @@ static void search(const processes *self, const world *w, uint32_t id, process_p
                               .steps = p->steps,
                               .left = p->steps, /* the first step of the window */
                               .reach = reach,
+                              .states = states_of_user(self, w),
                               .began = world_now(w)};
-    } else if (position != 0 && position == p->position) {
+    } else if (position != 0 && position == p->position &&
+               (!p->can_change || states_of_user(self, w) == p->states)) {
         p->length = p->steps - p->left;
         p->left = p->length;
         p->expected = p->answers;
@@ -432,7 +458,7 @@ bool processes_cycle(const processes *self, const world *w)
 int64_t processes_certain_at(const processes *self, const world *w)
 {
     int64_t last = -1;
-    for (uint32_t id = 0; id < self->count; id++) {
+    for (uint32_t id = 0; id < self->count && !user_reads_clock(self, w); id++) {
         const process *p = &process_state_of(self, w)->processes[id];
         if (process_is_alive(p) && p->loop.looks.length > 0 && !has_lasted(self, w, id)) {
             const int64_t wait = duration_after(self->patience, load_set_back(w));

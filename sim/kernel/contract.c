@@ -581,6 +581,11 @@ bool world_has_read_clock(const world *w, uint32_t component)
     return w->shortest_timers[component] == UINT64_MAX;
 }
 
+void world_copy_shortest_timers(world *w, const world *saved)
+{
+    memcpy(w->shortest_timers, saved->shortest_timers, sizeof w->shortest_timers);
+}
+
 const short_timers *world_short_timers(const world *w)
 {
     enum { MANY = 1000 };

@@ -26,5 +26,7 @@ const short_timers *world_short_timers(const world *w);
 int64_t world_shortest_timer(const world *w, uint32_t component);
 /* Also true if it has armed a timer for no time. */
 bool world_has_read_clock(const world *w, uint32_t component);
+/* Gives a restored world these two facts of the world that was saved. */
+void world_copy_shortest_timers(world *w, const world *saved);
 
 #endif

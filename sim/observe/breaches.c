@@ -32,6 +32,7 @@ typedef struct component_breaches {
     map early;                     /* node that is down -> early_losses */
     series_log *series;            /* see breaches_loss_series() */
     record loss, crash, overtaken; /* number 0: there is none */
+    record oldest_overtaken;       /* see breaches_oldest_overtaken() */
     record first_losses[2];        /* of those that count, by breaches_is_before_join() */
     GArray *timeouts;              /* expired_timeout, in the order of their ends */
     suspicion_log *suspicions;     /* see breaches_suspicions() */
@@ -388,13 +389,16 @@ static void on_receive(breaches *b, const world *w, const record *r)
             keep(&b->others.change_of_correct, r);
         }
     }
-    if (!c->needs_order || c->overtaken.number > 0 || map_count(&c->links) >= LINKS_MAX ||
-        !is_between_correct(b, r)) {
+    if (!c->needs_order || map_count(&c->links) >= LINKS_MAX || !is_between_correct(b, r)) {
         return;
     }
     uint64_t *last = map_at(&c->links, (uint64_t)r->peer * b->nodes + r->node);
     if (r->cause < *last) {
         keep(&c->overtaken, r);
+        if (r->cause < c->oldest_overtaken.cause) {
+            c->oldest_overtaken.number = 0;
+        }
+        keep(&c->oldest_overtaken, r);
     }
     *last = MAX(*last, r->cause);
 }
@@ -740,10 +744,11 @@ bool breaches_overlaps_timeout(const breaches *b, uint32_t component, int64_t fr
     return !c->has_timeouts;
 }
 
-const record *breaches_first_duplicate(const breaches *b, const world *w, uint32_t component)
+const record *breaches_next_duplicate(const breaches *b, const world *w, uint32_t component,
+                                      uint32_t *index)
 {
-    for (uint32_t i = 0;; i++) {
-        const record *send = world_duplicate(w, component, i);
+    for (;;) {
+        const record *send = world_duplicate(w, component, (*index)++);
         const lost_copies *known = send ? map_find(&b->lost_copies, send->number) : NULL;
         if (send == NULL ||
             (is_between_correct(b, send) && (known == NULL || known->lost + 1 < known->copies))) {
@@ -757,13 +762,19 @@ uint32_t breaches_broken(const breaches *b, const world *w)
     uint32_t broken = 0;
     for (uint32_t i = 0; i < b->count; i++) {
         const component_breaches *c = &b->components[i];
-        const uint32_t happened = (c->crash.number ? DASIM_NO_CRASH : 0) |
-                                  (c->loss.number || c->doubtful_loss.number ? DASIM_RELIABLE : 0) |
-                                  (c->overtaken.number ? DASIM_FIFO : 0) |
-                                  (breaches_first_duplicate(b, w, i) ? DASIM_NO_DUPLICATES : 0);
+        const uint32_t happened =
+            (c->crash.number ? DASIM_NO_CRASH : 0) |
+            (c->loss.number || c->doubtful_loss.number ? DASIM_RELIABLE : 0) |
+            (c->overtaken.number ? DASIM_FIFO : 0) |
+            (breaches_next_duplicate(b, w, i, &(uint32_t){0}) ? DASIM_NO_DUPLICATES : 0);
         broken |= happened & component_assumes(&world_config_of(w)->stack[i]);
     }
     return broken;
+}
+
+const record *breaches_oldest_overtaken(const breaches *b, uint32_t component)
+{
+    return &b->components[component].oldest_overtaken;
 }
 
 const record *breaches_doubtful_loss(const breaches *b, uint32_t component)

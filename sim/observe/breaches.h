@@ -37,6 +37,9 @@ bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record 
  * DASIM_RELIABLE if such messages count, too; NULL: there is none. */
 const record *breaches_doubtful_loss(const breaches *b, uint32_t component);
 
+/* The RECEIVE of the overtaken message that was sent first; it can arrive after others. Number 0:
+ * there is none. */
+const record *breaches_oldest_overtaken(const breaches *b, uint32_t component);
 /* The first crash of each node that is not Byzantine, in the order of time. */
 const record *breaches_first_crashes(const breaches *b, uint32_t *count);
 /* Is the receiver of this lost message a node of `late` that had not joined? */
@@ -49,9 +52,10 @@ const record *breaches_other_loss(const breaches *b, const record *loss);
  * parameters that let it survive losses. */
 const series_log *breaches_loss_series(const breaches *b, uint32_t component);
 
-/* The SEND of the first duplicated message of the component that has at least two copies which are
- * not lost. NULL: none of those that world_duplicate() knows. */
-const record *breaches_first_duplicate(const breaches *b, const world *w, uint32_t component);
+/* The SEND of the next duplicated message of the component that has at least two copies which are
+ * not lost. NULL: none of those that world_duplicate() knows. *index is 0 at the first call. */
+const record *breaches_next_duplicate(const breaches *b, const world *w, uint32_t component,
+                                      uint32_t *index);
 
 /* Those of these flags, and DASIM_NO_DUPLICATES, that are assumed and that the run has broken. */
 uint32_t breaches_broken(const breaches *b, const world *w);

@@ -162,7 +162,8 @@ static void on_lost(metrics *m, const record *r)
 static NOINLINE void add_slow(metrics *m, const record *arrival, int64_t delay)
 {
     enum { SLOW_MESSAGES_MAX = 1 << 16, LONG_DELAYS_MAX = 1 << 12 };
-    slow_message message = {arrival->at - delay, delay, arrival->number, arrival->component};
+    slow_message message = {arrival->at - delay, delay,         arrival->number,
+                            arrival->component,  arrival->peer, arrival->node};
     if (delay < m->long_delay_min) {
         g_array_set_size(m->slow_messages, MIN(m->slow_messages->len, SLOW_MESSAGES_MAX));
     } else if (++m->long_delays == LONG_DELAYS_MAX) {

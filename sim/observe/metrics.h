@@ -177,7 +177,7 @@ const message_count *metrics_messages(const metrics *m, uint32_t *count);
 typedef struct slow_message {
     int64_t sent_at, delay;
     uint64_t arrival; /* the record */
-    uint32_t component;
+    uint32_t component, sender, receiver;
 } slow_message;
 /* Of the messages in `delay` and those of the warm-up; both 0 if there are none. */
 delay_range metrics_all_delays(const metrics *m);

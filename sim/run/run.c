@@ -12,6 +12,7 @@
 #include "base/duration.h"
 #include "confine/limits.h"
 #include "drive/chaos.h"
+#include "kernel/short_timers.h"
 #include "script/external.h"
 
 #include <inttypes.h>
@@ -85,6 +86,7 @@ static void move_to_restored_world(execution *x)
     x->session = new;
     prepare_world(x);
     world_restore(new->world, image, size);
+    world_copy_shortest_timers(new->world, old->world);
     free(image);
     g_array_append_vals(new->actions, old->actions->data, old->actions->len);
     new->actions_done = old->actions_done;

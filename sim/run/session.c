@@ -5,6 +5,7 @@
 #include "run/session.h"
 
 #include "run/reach.h"
+#include "run/repetition.h"
 
 #include "base/duration.h"
 #include "drive/chaos.h"
@@ -185,6 +186,7 @@ static void add_clients(session *s)
                                    .position_but_draws = position_but_draws,
                                    .serves = serves,
                                    .has_duration = of->duration >= 0,
+                                   .of_user = repetition_of_user(s),
                                    .preempt = of->preempt,
                                    .context = s};
         s->processes = processes_new(s->world, &config);

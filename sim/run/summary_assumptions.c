@@ -133,6 +133,28 @@ static char *copy_words(const world *w, const record *r)
                            record_type_name(w, r), r->node, r->peer, duration_format(r->at).text);
 }
 
+/* The first duplicate can be harmless, so the words also name the last one that is known. */
+static char *duplicate_words(const run_result *r, uint32_t component, moment_of_run until)
+{
+    uint32_t index = 0, count = 0;
+    const record *first = NULL, *last = NULL;
+    for (const record *next;
+         (next = breaches_next_duplicate(r->breaches, r->world, component, &index)) &&
+         is_until(next, until);
+         count++) {
+        first = first ? first : next;
+        last = next;
+    }
+    if (count < 2) {
+        return first ? copy_words(r->world, first) : NULL;
+    }
+    char *earlier = copy_words(r->world, first), *later = copy_words(r->world, last);
+    char *both = g_strconcat(earlier, "; and ", later, count > 2 ? ", among others" : "", NULL);
+    g_free(earlier);
+    g_free(later);
+    return both;
+}
+
 /* An assumption guarantees only the promised properties. Returns "" if no other property is
  * violated against the expectation. To be freed. */
 static char *limit_of_advice(const run_result *r, uint32_t component)
@@ -199,17 +221,20 @@ static char *breach_words(const run_result *r, uint32_t component, uint32_t flag
         flag = DASIM_RELIABLE;
     }
     if (flag == DASIM_NO_DUPLICATES) {
-        const record *copied = breaches_first_duplicate(r->breaches, r->world, component);
-        return copied && is_until(copied, until) ? copy_words(r->world, copied) : NULL;
+        return duplicate_words(r, component, until);
+    }
+    if (flag == DASIM_FIFO && breaches_find(r->breaches, component, flag, &first)) {
+        first =
+            is_until(&first, until) ? first : *breaches_oldest_overtaken(r->breaches, component);
+        return is_until(&first, until) ? order_words(r, component, &first) : NULL;
     }
     if (!breaches_find(r->breaches, component, flag, &first) || !is_until(&first, until)) {
         const record *loss =
             flag == DASIM_RELIABLE ? breaches_doubtful_loss(r->breaches, component) : NULL;
         return loss && is_until(loss, until) ? breaking_loss_words(r, loss, until) : NULL;
     }
-    return flag == DASIM_NO_CRASH   ? crash_words(r, &first, until)
-           : flag == DASIM_RELIABLE ? breaking_loss_words(r, &first, until)
-                                    : order_words(r, component, &first);
+    return flag == DASIM_NO_CRASH ? crash_words(r, &first, until)
+                                  : breaking_loss_words(r, &first, until);
 }
 
 /* A missing link is a mistake of the scenario, which its own message explains. */
@@ -1195,13 +1220,23 @@ static void put_lost_storage(page *p, const scenario *s, const run_result *r, ui
     }
 }
 
+/* An algorithm of the user above it can have broken the promise instead. */
+static bool is_to_blame(const scenario *s, const run_result *r, uint32_t component)
+{
+    bool is = true;
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        is &= !(s->stack[i].is_of_user && (world_below(r->world, i) >> component & 1));
+    }
+    return is && !s->stack[component].is_of_user;
+}
+
 /* A declaration cannot express all conditions, such as parameters that need each other. */
 static void put_unexplained(page *p, const scenario *s, const run_result *r)
 {
     for (uint32_t i = s->world.stack_size; i-- > 0;) {
         const char *name = s->world.stack[i].algorithm->name;
         if (last_unsafe_moment(s, r, i).record > 0) {
-            if (!s->stack[i].is_of_user) {
+            if (is_to_blame(s, r, i)) {
                 put_remark(p, "unexplained_violation", "no known cause",
                            g_strdup_printf("%s has not kept a promise, and dasim has seen no "
                                            "broken assumption; `dasim" GLUE "doc" GLUE
@@ -1220,7 +1255,7 @@ static void put_unsurvived_crash(page *p, const scenario *s, const run_result *r
         const char *name = s->world.stack[i].algorithm->name;
         record crash;
         if (last_violation(&s->world, i, r->verdicts, false, whole_run).record > 0) {
-            if (!s->stack[i].is_of_user && breaches_find(r->breaches, i, DASIM_NO_CRASH, &crash)) {
+            if (is_to_blame(s, r, i) && breaches_find(r->breaches, i, DASIM_NO_CRASH, &crash)) {
                 put_remark(p, "unexplained_violation", "conditions",
                            g_strdup_printf("%s survives crashes only under the conditions that "
                                            "`dasim" GLUE "doc" GLUE "%s` names",

@@ -561,6 +561,15 @@ static timing timing_of_clocks(const timing *t, const run_result *r)
     return of_clocks;
 }
 
+/* Can the message have waited for the end of this pause? Any node can be on a longer route. */
+static bool has_delayed(const timing_fault *pause, const run_result *r, slow_message m)
+{
+    const bool is_on_way = pause->node == m.receiver || pause->node == m.sender ||
+                           world_config_of(r->world)->network.forwards;
+    return is_on_way && pause->amount <= m.sent_at + m.delay - pause->since.at &&
+           pause->amount >= m.sent_at - pause->since.at;
+}
+
 /* Leaves out the clocks of the rank AFTER_MESSAGES. */
 static causes append_faults(GString *text, const timing *t, const run_result *r,
                             const GArray *clocks, moment_of_run until, slow_message slowest)
@@ -579,7 +588,7 @@ static causes append_faults(GString *text, const timing *t, const run_result *r,
              !clock_matters(&of_clocks, r->breaches, f->node, f->since.record))) {
             continue;
         }
-        if (f->kind == TIMING_PAUSE && f->amount <= slowest.sent_at + slowest.delay - f->since.at) {
+        if (f->kind == TIMING_PAUSE && has_delayed(f, r, slowest)) {
             found.longest_pause = MAX(found.longest_pause, f->amount);
         }
         if (is_byzantine(r, f->node)) {

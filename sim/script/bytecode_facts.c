@@ -199,7 +199,8 @@ static bool can_return_word(origin call)
 {
     return flow_object_of_call(call, "test_and_set").in ||
            flow_object_of_call(call, "fetch_and_add").in ||
-           (flow_object_of_call(call, "read").in && origin_instruction(call).b == 4);
+           (flow_object_of_call(call, "read").in &&
+            (origin_instruction(call).b == 3 || origin_instruction(call).b == 4));
 }
 
 /* Instruction n uses the register `value` as a condition. */

@@ -233,8 +233,8 @@ static bool can_have_words(const script *s)
 /* Otherwise p:read() can return a text, or fail in a way that a process expects. */
 static bool reads_only_words(const script *s)
 {
-    static const char *const others[] = {"pipe", "open", "socket", "detach", DASIM_MEMORY, NULL};
-    bool does = source_mentions(&s->text, "attach");
+    static const char *const others[] = {"pipe", "open", "socket", "detach", NULL};
+    bool does = source_mentions(&s->text, "attach") || has_service(s->out, DASIM_MEMORY);
     for (const char *const *name = others; does && *name; name++) {
         does = !source_mentions(&s->text, *name);
     }
