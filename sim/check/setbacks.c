@@ -27,6 +27,7 @@ setbacks *setbacks_new(const world *w, const property *p)
     map_init(&s->lost, sizeof(losses));
     map_init(&s->altered, sizeof(alterations));
     map_init(&s->first_altered, sizeof(setback));
+    map_init(&s->cut_off, sizeof(setback));
     map_init(&s->rows, sizeof(loss_row));
     map_init(&s->first_losses, sizeof(setback));
     map_init(&s->hit_requests, sizeof(uint64_t));
@@ -55,6 +56,7 @@ void setbacks_free(setbacks *s)
     map_clear(&s->lost);
     map_clear(&s->altered);
     map_clear(&s->first_altered);
+    map_clear(&s->cut_off);
     map_clear(&s->rows);
     map_clear(&s->first_losses);
     map_clear(&s->hit_requests);
@@ -190,6 +192,9 @@ static void on_lost(setbacks *s, const record *r)
         add_first_loss(s, r, fault);
     }
     if (!(s->components >> r->component & 1)) {
+        if (r->reason == REASON_PARTITION || r->reason == REASON_CUT) {
+            *(setback *)map_at(&s->cut_off, r->node) = (setback){*r, .fault = fault};
+        }
         return;
     }
     losses *lost = map_at(&s->lost, way_of(s, r, r->node, r->peer));

@@ -28,7 +28,8 @@
  * waits for it.
  *
  * For a service other than a lock, a lasting crash after the last request that was served is not
- * remote if only components below have lost messages by it. A remote crash or pause of a node
+ * remote if only components below have lost messages by it. Nor is a lasting cut or partition that
+ * has lost their messages from the waiting node. A remote crash or pause of a node
  * without any message does not date the wait.
  *
  * A lost message of another request is a certain cause only for a lock. An election, a broadcast

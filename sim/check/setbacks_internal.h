@@ -54,6 +54,8 @@ struct setbacks {
     bool *is_paused;     /* by node */
     uint64_t
         *missed; /* by node: the last record of a message, of any component, that found it down */
+    /* node -> setback: its last message of a component below that a cut or partition has lost */
+    map cut_off;
     followups *followups;
     reason_notes *notes;   /* only during judge() */
     prolonging prolonging; /* the same */

@@ -176,13 +176,6 @@ static bool is_of_outage(const record *loss)
            loss->reason == REASON_PARTITION;
 }
 
-/* That another node was served without a link to the waiting one says nothing about this wait. */
-static bool is_for_other_node(const ranking *k, const setback *loss)
-{
-    const uint32_t node = k->wait->node;
-    return loss->request.node != node && (loss->record.node == node || loss->record.peer == node);
-}
-
 static void rank_way(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
@@ -191,8 +184,7 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     const setback first = effective_loss(k, lost->first), last = effective_loss(k, lost->last);
     const setback original = effective_loss(k, lost->original);
     const bool has_survived = k->wait->resource == NOBODY && is_of_outage(&first.record) &&
-                              first.fault == last.fault && was_served_despite(k->of, &first) &&
-                              !is_for_other_node(k, &first);
+                              first.fault == last.fault && was_served_despite(k->of, &first);
     const closeness most = has_survived ? FAULT_SURVIVED : FAULT_DIRECT;
     if (!is_tolerated(k, &first)) {
         rank(k, &first, MIN(most, closeness_of_loss(k->of, k->wait, &first)));
@@ -292,6 +284,17 @@ static bool is_missed_below(const ranking *k, const world *w, const record *stop
     return stop->kind == RECORD_CRASH && !wait->is_common && !wait->is_unasked &&
            wait->resource == NOBODY && stop->number > wait->served &&
            k->of->missed[stop->node] > stop->number && setback_lasts(w, stop);
+}
+
+/* In the same way, such a component can be unable to reach the nodes that it needs. */
+static void rank_cut_off(ranking *k)
+{
+    const endless_wait *wait = k->wait;
+    const setback *loss = map_find(&k->of->cut_off, wait->node);
+    if (loss && !wait->is_common && !wait->is_unasked && wait->resource == NOBODY &&
+        loss->record.number > wait->since.record && setback_lasts(k->world, &loss->record)) {
+        rank(k, loss, FAULT_NEAR);
+    }
 }
 
 /* NO_FAULT: it is not to be listed. */
@@ -415,6 +418,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
     map_each(&s->lost, rank_way, &k);
     map_each(&s->first_losses, rank_first_loss, &k);
     map_each(&s->altered, rank_altered, &k);
+    rank_cut_off(&k);
     rank_stops(&k, w, false);
     if (overdue->number > 0 && !setback_lasts(w, &found->closest[0].record)) {
         rank(&k, &(setback){*overdue, .fault = overdue->number}, FAULT_NEAR);

@@ -376,3 +376,15 @@ Test (explain_delays, a_client_that_stays_paused_between_its_entries_gets_a_rema
     expect_words(LOCK_WITH("faults = { at('2ms', pause(1, { lasts = '1s' })) }"), "stays paused",
                  false);
 }
+
+Test (explain_delays, the_pause_of_another_node_does_not_explain_a_slow_message) {
+    expect_words(
+        "return scenario { nodes = 3, run = mutex.ricart_agrawala { request_timeout = '30ms', "
+        "stable_clock = true, "
+        "failure_detector = failure_detector.heartbeat { interval = '10ms', timeout = '50ms' } }, "
+        "workload = lock_clients { think = exponential('20ms'), hold = '90ms' }, duration = '1s', "
+        "faults = { "
+        "at('351.5ms', pause(0, { lasts = '40ms' })), at('364.5ms', slow(1, '30ms', { lasts = "
+        "'40ms' })) } }",
+        "node 1 became slow", true);
+}

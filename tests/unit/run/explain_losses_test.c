@@ -410,3 +410,42 @@ Test (explain_losses, a_second_reader_does_not_hide_the_one_that_keeps_the_resou
     expect_words(READERS("at('3ms', crash(1)), at('25ms', crash(2))"),
                  "possible cause: node 1 crashed at 3.00 ms while it held resource 0", true);
 }
+
+#define ON_A_MILLISECOND(keys, faults)                                                             \
+    "return scenario { links = { latency = '1ms' }, duration = '1s', " keys ", faults = { " faults \
+    " } }"
+
+Test (explain_losses, a_later_overtaking_does_not_hide_one_that_arrives_after_it) {
+    expect_words(
+        ON_A_MILLISECOND(
+            "nodes = 3, run = mutex.lamport {}, workload = lock_clients { clients = { 0, 1 }, "
+            "entries = 10, think = '20ms', hold = '10ms', except = { [1] = { start = '2ms' } } }",
+            "delay('REQUEST', nth(1), '500ms', { from = 0, to = 1 }), "
+            "delay('RELEASE', nth(1), '60ms', { since = '200ms', from = 1, to = 2 })"),
+        "REQUEST from node 0 to node 1 was overtaken", true);
+}
+
+Test (explain_losses, a_harmless_first_duplicate_does_not_hide_a_later_one) {
+    expect_words(ON_A_MILLISECOND("nodes = 3, run = mutex.token_ring {}, workload = lock_clients { "
+                                  "think = '1ms', hold = '5ms' }",
+                                  "duplicate('TOKEN', nth(1), '900ms'), duplicate('TOKEN', nth(1), "
+                                  "'8ms', { since = '500ms' })"),
+                 "was duplicated at 505 ms", true);
+}
+
+Test (explain_losses, a_crash_after_a_grant_without_a_request_is_only_a_possible_cause) {
+    expect_words(
+        "return scenario { nodes = 4, run = mutex.read_write {}, workload = lock_clients { "
+        "think = exponential('60ms'), hold = '5ms', shared = '50%', entries = 20 }, faults = { "
+        "at('475.5ms', crash(2, { lasts = '40ms', stable = 'lost' })), "
+        "duplicate('REQUEST', nth(1), '150ms', { since = '163ms' }) } }",
+        "possible cause: node 2 crashed", true);
+}
+
+Test (explain_losses, the_partition_that_isolates_a_client_of_a_log_comes_before_other_losses) {
+    expect_words(
+        ON_A_MILLISECOND("nodes = 5, run = memory." RAFT
+                         ", workload = memory_clients { think = '50ms', writes = '50%' }",
+                         "at('600ms', partition({ 4 })), drop('ACK', nth(1), { since = '800ms' })"),
+        "also possible: the ACK", true);
+}

@@ -359,3 +359,15 @@ Test (explain_mistakes, a_change_of_a_clock_after_the_last_event_calls_no_electi
                  "faults = { at('200ms', set_drift(1, '1%')) } }",
                  "agreement_on_leader holds", true);
 }
+
+Test (explain_mistakes, a_module_is_not_blamed_for_the_algorithm_above_it) {
+    expect_words(
+        "local eager = algorithm { name = 'eager', provides = 'mutex', uses = { 'mutex' }, "
+        "on_request = { ACQUIRE = function(me) me:indicate('GRANTED') end, RELEASE = function() "
+        "end }, "
+        "on_indication = { GRANTED = function() end } } "
+        "return scenario { nodes = 3, run = eager { mutex = mutex.coordinator {} }, expect = { "
+        "mutual_exclusion = 'holds' }, "
+        "workload = lock_clients { think = '1ms', hold = '2ms', entries = 2 } }",
+        "has not kept a promise", false);
+}

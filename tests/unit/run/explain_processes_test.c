@@ -255,3 +255,20 @@ Test (explain_processes, two_short_attempts_far_apart_are_no_lasting_deadlock) {
                  "tries(0, 1), tries(1, 0) } }",
                  "deadlock_detected holds", true);
 }
+
+/* A process polls a memory whose reads return 1 as soon as `condition` is true. */
+#define POLLS_OWN_MEMORY(step, condition)                                                          \
+    "local a = algorithm { name = 'a', provides = 'memory', state = { reads = 0 }, on_request = "  \
+    "{ WRITE = function() end, "                                                                   \
+    "READ = function(me, m) " step " me:indicate('READ_DONE', { tag = m.tag, value = " condition   \
+    " and 1 or 0 }) end } } "                                                                      \
+    "return scenario { nodes = 1, run = a {}, duration = '100s', processes = { "                   \
+    "process(0, function(p) while p:read(0) == 0 do p:sleep('1ms') end end) } }"
+
+Test (explain_processes,
+      a_loop_is_not_endless_while_an_algorithm_of_the_user_can_change_its_answer) {
+    expect_words(POLLS_OWN_MEMORY("", "me:clock() > 30 * s"), "every_process_ends holds", true);
+    expect_words(POLLS_OWN_MEMORY("me.reads = me.reads + 1", "me.reads > 30000"),
+                 "every_process_ends holds", true);
+    expect_words(POLLS_OWN_MEMORY("", "me.reads > 0"), "every_process_ends violated", true);
+}
