@@ -83,6 +83,15 @@ static bool is_listed(const char *words, const char *name, size_t size)
     return false;
 }
 
+bool foreign_symbol_is_variable(const char *name)
+{
+    static const char variables[] =
+        " environ __environ timezone __timezone daylight __daylight tzname __tzname in6addr_* "
+        "optarg opterr optind optopt program_invocation_* __progname* signgam sys_errlist "
+        "sys_nerr sys_siglist __libc_single_threaded ";
+    return is_listed(variables, name, strlen(name));
+}
+
 bool foreign_call_is_supplied(const char *function)
 {
     return is_listed(supplied, function, strlen(function));

@@ -336,6 +336,17 @@ static bool inspect_foreign_calls(const report *r, const elf_file *e)
                       "libraries, and omit -lm, -lc, -flto and --coverage",
                       supplied);
     }
+    for (guint i = 0; i < names->len; i++) {
+        const char *name = names->pdata[i];
+        if (foreign_symbol_is_variable(name)) {
+            refuse(r,
+                   "the module needs %.80s, a variable of the C library that dasim does not have; "
+                   "define it in your own file, with the value that the library should see",
+                   name);
+            g_ptr_array_free(names, TRUE);
+            return false;
+        }
+    }
     GString *others = g_string_new(NULL);
     for (guint i = 1; i < MIN(names->len, NAMES_MAX); i++) {
         g_string_append_printf(others, "%s%.40s", i == 1 ? " The module also needs " : ", ",

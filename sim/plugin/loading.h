@@ -43,6 +43,8 @@ bool inspect_module(const char *file, const void *bytes, size_t size, GError **e
 /* NULL if a foreign module may call this function of the C library; otherwise the reason why not.
  * */
 const char *foreign_call_refusal(const char *function);
+/* Is it a variable of the C library? DASIM_NEVER_CALLED() would put code in its place. */
+bool foreign_symbol_is_variable(const char *name);
 /* Does libdasim-foreign.a have a function that takes the place of this one? */
 bool foreign_call_is_supplied(const char *function);
 

@@ -397,6 +397,9 @@ static const char *find_failure(program *p, threads_end end, const int64_t *wake
     if (*wake == PROGRAM_NEVER && g_str_has_suffix(p->lines->str, "}")) {
         return "its program has written a message without a newline at its end";
     }
+    if (*wake == PROGRAM_NEVER && g_str_has_suffix(p->lines->str, "}\\n")) {
+        return "its program has ended a message with a backslash and an n, not with a newline";
+    }
     return NULL;
 }
 
