@@ -130,6 +130,17 @@ static int format(lua_State *lua)
 
 /* -------------------------------------------------------------------------------- the table */
 
+/* __index of the table `string`, and so of each string. In Lua, text[1] would silently be nil. */
+static int refuse_index(lua_State *lua)
+{
+    if (lua_type(lua, 2) == LUA_TNUMBER)
+        return luaL_error(lua, "a text has no entries; its first character is text:sub(1, 1)");
+    if (lua_type(lua, 2) == LUA_TSTRING && strcmp(lua_tostring(lua, 2), "length") == 0)
+        return luaL_error(lua, "a text has no field `length`; write #text");
+    lua_pushnil(lua);
+    return 1;
+}
+
 /* The metatable of all strings: s:rep(3) works. Scripts cannot read or change it, and strings do no
  * arithmetic. */
 static void set_metatable(lua_State *lua)
@@ -161,6 +172,11 @@ void safe_string_open(lua_State *lua)
     safe_wrap(lua, wrappers);
     luaL_setfuncs(lua, own, 0);
     safe_absent(lua, "string.", absent, "scenarios do not need binary data");
+    lua_createtable(lua, 0, 2);
+    lua_pushcfunction(lua, refuse_index);
+    lua_setfield(lua, -2, "__index");
+    sandbox_protect(lua);
+    lua_setmetatable(lua, -2);
     set_metatable(lua);
     lua_setglobal(lua, "string");
 }

@@ -249,6 +249,16 @@ static bool has_key_with_colon(const char *code, const char *stop)
     return key < colon && strchr("\n{,", char_before(code, key));
 }
 
+/* Does the code of the line end with `n--`? `all`: the result of only_code() for `text`. */
+static bool has_decrement(const char *text, const char *all, size_t begin, size_t end)
+{
+    size_t last = end;
+    while (last > begin && all[last - 1] == ' ')
+        last--;
+    return last > begin && strchr(LETTERS "]", all[last - 1]) && end - last >= 2 &&
+           memcmp(text + last, "--", 2) == 0 && (end - last == 2 || strchr(";)\r", text[last + 2]));
+}
+
 /* A mistake that Lua reads as something else, so that it often stops only in a later line: after a
  * comment in the next line with code, after a brace anywhere in the block. NULL: there is none. */
 static char *misread_line(const char *words, long stop, const char *text, size_t size)
@@ -259,12 +269,15 @@ static char *misread_line(const char *words, long stop, const char *text, size_t
     for (long number = 1; *rest && number <= stop; number++) {
         const size_t length = strcspn(rest, "\n");
         char *code = g_strstrip(g_strndup(rest, length));
+        const size_t begin = (size_t)(rest - all);
         rest += length + (rest[length] == '\n');
         const char *message = number == stop ? words : "", *found = foreign_comment(code, message);
         if (begins_with_word(code, "for") && !has_word(code, "do")) /* `for i = 1, # list` */
             found = NULL;
         else if (found == NULL && has_key_with_colon(code, message))
             found = "write an entry of a table as key = value, without a colon";
+        else if (found == NULL && number < stop && has_decrement(text, all, begin, begin + length))
+            found = "-- begins a comment; to subtract 1, write x = x - 1";
         if (found || (number < stop && *code)) {
             hint = found;
             hint_line = number;

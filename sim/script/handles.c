@@ -237,8 +237,9 @@ static quantity operand(lua_State *L, int index)
                 "instead, as in uniform(10 * ms, 10 * ms + spread)");
     }
     if (!(lua_type(L, index) == LUA_TNUMBER && lua_tonumber(L, index) == 0)) {
-        fail_at(L, line_of_caller(L), "%s %s; write for example %s", describe(L, index, found),
-                mistakes[error], example_like(L, 3 - index));
+        fail_at(L, line_of_caller(L), "%s %s; write for example %s%s", describe(L, index, found),
+                mistakes[error], example_like(L, 3 - index),
+                error == UNITS_NO_NUMBER ? ", or .. to join texts" : "");
     }
     return q;
 }

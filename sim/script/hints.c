@@ -5,6 +5,8 @@
 #include <glib.h>
 #include <string.h>
 
+#define UNIT_HINT "; to calculate with a unit, write 5 * ms instead of \"5ms\""
+
 const char *hint_for_value(const char *message)
 {
     static const char constant[] = " (constant '";
@@ -16,7 +18,8 @@ const char *hint_for_value(const char *message)
     const bool is_words =
         strcspn(value, "0123456789") > length && (length > 3 || strcspn(value, " :=") < length);
     return is_words ? "; to join texts, write .. instead of +, or use string.format()"
-           : words  ? "; to calculate with a unit, write 5 * ms instead of \"5ms\""
+           : text   ? UNIT_HINT
+           : words  ? UNIT_HINT "; to join texts, write ..; to read a number, use tonumber()"
                     : "";
 }
 

@@ -20,6 +20,7 @@
  *   faults = { ... }        outside of scenario { ... }, it is a variable that nothing reads
  *   { a = 1, a = 2 }        the first value is lost
  *   { table.unpack(t), x }  so are all values of t but the first
+ *   for i = 4, 0 do         without the step -1, the loop never runs
  *   local loss = 0,5        so is the 5
  *   scenario(t) t.seed = 2  the change is too late
  */
@@ -132,6 +133,18 @@ static bool makes_part_of_scenario(const char *function)
     return key_for_result(function) || action_is_name(function) || is_in(fault_functions, function);
 }
 
+static bool can_have_own_method(const source *text, const char *name)
+{
+    return source_defines(text, name) || source_assigns(text, name);
+}
+
+/* A step of programs { ... }. A scenario can have its own function with such a name. */
+static bool makes_step(lua_State *L, const char *function)
+{
+    static const char *const steps[] = {"read", "write", "wait", NULL};
+    return g_strv_contains(steps, function) && !can_have_own_method(&script_of(L)->text, function);
+}
+
 static void check_discarded(lua_State *L, const fact *f)
 {
     if (key_for_result(f->name)) {
@@ -159,11 +172,6 @@ static bool asserts_nothing(const source *text, const fact *f)
     return (f->kind == FACT_ASSERTS_CONSTANT && !source_mentions(text, "const")) ||
            (f->kind == FACT_ASSERTS_RESULT && !source_mentions(text, "setmetatable") &&
             (f->name == NULL || !source_defines(text, f->name)));
-}
-
-static bool can_have_own_method(const source *text, const char *name)
-{
-    return source_defines(text, name) || source_assigns(text, name);
 }
 
 /* The first result of compare_and_swap() is true or false, and that of the others is a number. */
@@ -227,7 +235,7 @@ static const char *const lock_calls[] = {"lock", "try_lock", NULL};
 static bool can_have_words(const script *s)
 {
     return has_service(s->out, DASIM_MEMORY) || source_mentions(&s->text, DASIM_MEMORY) ||
-           source_mentions(&s->text, "attach");
+           source_makes_text(&s->text, DASIM_MEMORY) || source_mentions(&s->text, "attach");
 }
 
 /* Otherwise p:read() can return a text, or fail in a way that a process expects. */
@@ -412,7 +420,7 @@ static void on_fact(void *context, const fact *f)
     if (f->kind == FACT_DISCARDS) {
         check_discarded(L, f);
     }
-    if (f->kind == FACT_ONLY_TESTS && makes_part_of_scenario(f->name)) {
+    if (f->kind == FACT_ONLY_TESTS && (makes_part_of_scenario(f->name) || makes_step(L, f->name))) {
         fail_at(L, f->line,
                 "%s() before `and` or `then` does nothing, because Lua only tests its result and "
                 "drops it; to list several things, write a comma between them",
@@ -542,6 +550,22 @@ static void refuse_lost_values(lua_State *L)
     }
 }
 
+/* Each operand is read again for each `not` or `for` around it, so these searches have a budget. */
+static void refuse_misread_operands(lua_State *L)
+{
+    size_t budget = SOURCE_BUDGET;
+    const source text = {script_of(L)->text.text, script_of(L)->text.size, &budget};
+    const size_t negation = source_not_before_comparison(&text), loop = source_countdown(&text);
+    if (negation != SOURCE_NOWHERE) {
+        fail_at(L, source_line(&text, negation), NOT_COMES_FIRST);
+    }
+    if (loop != SOURCE_NOWHERE) {
+        fail_at(L, source_line(&text, loop),
+                "this loop counts up, so it does not run; to count down, add the step: for i = 4, "
+                "0, -1");
+    }
+}
+
 /* Is the field a per_node in each algorithm of the scenario that has it, and has one? */
 static bool is_per_node_field(lua_State *L, const char *name)
 {
@@ -597,6 +621,7 @@ int find_mistakes(lua_State *L)
     size_t size = g_strv_length((char **)(uintptr_t)scenario_keys) * sizeof(struct key_use);
     key_variables variables = {L, script_allocate(L, size)};
     bytecode_read(L, on_fact, &variables);
+    refuse_misread_operands(L);
     refuse_key_outside(&variables);
     find_unused_variable(script_of(L));
     find_missing_key(script_of(L));

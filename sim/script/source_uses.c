@@ -585,6 +585,105 @@ size_t source_cut_unpack(const source *s)
     return SOURCE_NOWHERE;
 }
 
+/* Moves `*t` from the first token of an operand such as #run.nodes[i]:sub(1) to the token after it.
+ * Returns false if there is no such operand, or nothing after it. */
+static bool skip_operand(const source *s, source_token *t)
+{
+    static const char *const brackets[] = {"(", "[", NULL};
+    bool has_more = !token_is(s, t, "#") || next_token(s, t->at + t->size, t);
+    bool needs_name = true;
+    for (int depth = 0; has_more; has_more = next_token(s, t->at + t->size, t)) {
+        if (depth > 0 || token_is_any(s, t, brackets)) {
+            depth += token_depth_change(s, t);
+            needs_name = false;
+        } else if (needs_name ? t->is_name && !token_is(s, t, "not") : token_selects(s, t)) {
+            needs_name = !needs_name;
+        } else {
+            return !needs_name;
+        }
+    }
+    return false;
+}
+
+/* Can the operand that begins with this token be true or false? comparisons.c knows the types of
+ * fields, so they are left to it. */
+static bool can_be_switch(const source *s, source_token t)
+{
+    static const char *const booleans[] = {"not", "true", "false", NULL};
+    static const char *const operators[] = {"+", "-", "*", "/", "%", NULL};
+    source_token second;
+    return token_is_any(s, &t, booleans) ||
+           (t.is_name && next_token(s, t.at + t.size, &second) && token_selects(s, &second) &&
+            !(skip_operand(s, &t) && token_is_any(s, &t, operators)));
+}
+
+size_t source_not_before_comparison(const source *s)
+{
+    source_token t, next;
+    for (size_t at = source_start(s); !source_is_spent(s) && next_token(s, at, &t);
+         at = t.at + t.size) {
+        if (!token_is(s, &t, "not") || !next_token(s, t.at + t.size, &next)) {
+            continue;
+        }
+        const bool is_length = token_is(s, &next, "#");
+        const bool compares = skip_operand(s, &next) &&
+                              (token_is(s, &next, "==") ||
+                               (token_is(s, &next, "~") && next_token(s, next.at + 1, &next) &&
+                                token_is(s, &next, "=")));
+        if (compares && next_token(s, next.at + next.size, &next) &&
+            (is_length || !can_be_switch(s, next))) {
+            return t.at;
+        }
+    }
+    return SOURCE_NOWHERE;
+}
+
+/* Are the next tokens these? Moves `*t` from the first one to the token after them. */
+static bool skip_tokens(const source *s, source_token *t, const char *const *texts)
+{
+    source_token next = *t;
+    for (; *texts; texts++) {
+        if (!token_is(s, &next, *texts) || !next_token(s, next.at + next.size, &next)) {
+            return false;
+        }
+    }
+    *t = next;
+    return true;
+}
+
+/* `t`: the token after `for i =`. */
+static bool counts_down(const source *s, source_token t)
+{
+    static const char *const minus_one[] = {"-", "1", NULL};
+    static const char *const to_zero[] = {",", "0", "do", NULL}, *const to_one[] = {",", "1", "do",
+                                                                                    NULL};
+    bool is_above_one = token_is(s, &t, "#"), is_above_zero = false;
+    if (t.is_number) {
+        is_above_one = !token_is(s, &t, "1") && s->text[t.at] > '0';
+        next_token(s, t.at + t.size, &t);
+    } else if (!skip_operand(s, &t)) {
+        return false;
+    } else {
+        is_above_zero = skip_tokens(s, &t, minus_one);
+    }
+    return ((is_above_one || is_above_zero) && skip_tokens(s, &t, to_zero)) ||
+           (is_above_one && skip_tokens(s, &t, to_one));
+}
+
+size_t source_countdown(const source *s)
+{
+    source_token t, before[3] = {{0}};
+    for (size_t at = source_start(s); !source_is_spent(s) && next_token(s, at, &t);
+         at = t.at + t.size) {
+        if (token_is(s, &before[0], "=") && token_is(s, &before[2], "for") && counts_down(s, t)) {
+            return before[2].at;
+        }
+        memmove(before + 1, before, 2 * sizeof *before);
+        before[0] = t;
+    }
+    return SOURCE_NOWHERE;
+}
+
 size_t source_number_with_comma(const source *s)
 {
     source_token t, before[5] = {{0}};
