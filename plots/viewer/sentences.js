@@ -77,6 +77,19 @@ function operationInWords(run, index) {
     return { text: `${isRequest ? 'is asked to' : 'reports'} ${inWords(what.label).toLowerCase()}${details && `: ${details}`}`, tone: isRequest ? '' : 'good' };
 }
 
+/* Is it an operation of a component that another one with the same service uses, and not one that this one passes on? */
+function isHiddenFromClient(run, index) {
+    const { component, declared } = run.what[run.whatOf[index]];
+    if (declared || !run.about.stack.some(({ service }, other) => other > component && service === serviceOf(run, index))) {
+        return false;
+    }
+    let next = index + 1;
+    while (run.at[next] === run.at[index] && !(run.cause[next] === index && isPassedOn(run, next))) {
+        next++;
+    }
+    return run.kind[index] === KIND.REQUEST ? !isPassedOn(run, index) : run.at[next] !== run.at[index];
+}
+
 /* Has dasim made this record when it ended the faults for `settle`? The end of random faults is the last of these records. */
 const stopsFaults = (run, index) => run.number[index] >= run.about.faultsStop?.[0] && run.number[index] <= run.about.faultsStop[1];
 
@@ -194,7 +207,8 @@ function tellRecords(run, all) {
         text: `${lostText(run, index) ?? ''} ${all.every((i) => isLostCopy(run, i)) ? 'arrives, but a copy of it ' : ''}is lost${what.link ? ` between n${what.link[0]} and n${what.link[1]}` : ''}${{ 'receiver down': ': the receiver is down', dropped: '', loss: '' }[what.reason] ?? `: ${what.reason}`}`.trimStart(), tone: 'lost' };
     case 'REQUEST': case 'INDICATION': {
         const { text, tone } = operationInWords(run, index);
-        return { who, text: agree(text, isMany), tone };
+        const lower = isHiddenFromClient(run, index) ? ` (only in ${run.about.stack[what.component].name})` : '';
+        return { who, text: `${agree(text, isMany)}${lower}`, tone };
     }
     case 'CRASH': return { who, text: `${agree('crashes', isMany)}${STORAGE_AT_CRASH[what.label] ?? ''}`, tone: 'lost' };
     case 'BOOT': return { who, text: agree(what.label === 'RECOVERING' ? 'recovers' : 'starts', isMany), tone: 'good' };

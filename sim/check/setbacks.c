@@ -18,6 +18,7 @@ setbacks *setbacks_new(const world *w, const property *p)
     for (uint32_t i = 0; i < config->stack_size; i++) {
         bool counts = !p || algorithm_provides(config->stack[i].algorithm, p->service);
         s->components |= (uint32_t)counts << i;
+        s->used |= world_below(w, i) & ~(UINT32_C(1) << i);
     }
     /* raft provides an election, too, but perhaps not the one that is judged */
     s->below = p ? setbacks_components(w, property_component(config, p)) : UINT32_MAX;
@@ -28,6 +29,7 @@ setbacks *setbacks_new(const world *w, const property *p)
     map_init(&s->altered, sizeof(alterations));
     map_init(&s->first_altered, sizeof(setback));
     map_init(&s->cut_off, sizeof(setback));
+    map_init(&s->indicated, sizeof(uint64_t));
     map_init(&s->rows, sizeof(loss_row));
     map_init(&s->first_losses, sizeof(setback));
     map_init(&s->hit_requests, sizeof(uint64_t));
@@ -57,6 +59,7 @@ void setbacks_free(setbacks *s)
     map_clear(&s->altered);
     map_clear(&s->first_altered);
     map_clear(&s->cut_off);
+    map_clear(&s->indicated);
     map_clear(&s->rows);
     map_clear(&s->first_losses);
     map_clear(&s->hit_requests);
@@ -370,6 +373,10 @@ void setbacks_record(setbacks *s, const record *r)
         on_send(s, NULL, r);
     } else if (r->kind == RECORD_RECEIVE) {
         on_receive(s, NULL, r);
+    } else if (r->kind == RECORD_INDICATION) {
+        if (UNLIKELY(s->used >> r->component & 1)) {
+            map_put(&s->indicated, (uint64_t)r->node << 32 | r->component, (int64_t)r->number);
+        }
     } else if (RECORDS(r->kind) & FOLLOWUP_RECORDS) {
         followups_add(s->followups, r);
     } else if (RECORDS(r->kind) & SETBACK_RECORDS) {

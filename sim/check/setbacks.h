@@ -104,7 +104,8 @@ typedef enum closeness {
 #define SETBACK_RECORDS                                                                            \
     (RECORDS(RECORD_CRASH) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_RESUME) |                      \
      RECORDS(RECORD_REQUEST) | RECORDS(RECORD_SEND) | RECORDS(RECORD_LOST) |                       \
-     RECORDS(RECORD_RECEIVE) | RECORDS(RECORD_TIMER) | RECORDS(RECORD_LINKS))
+     RECORDS(RECORD_RECEIVE) | RECORDS(RECORD_TIMER) | RECORDS(RECORD_LINKS) |                     \
+     RECORDS(RECORD_INDICATION))
 
 /* One bit for this component, and for each that it uses, directly or not. All bits if there is no
  * such component. */

@@ -56,6 +56,8 @@ struct setbacks {
         *missed; /* by node: the last record of a message, of any component, that found it down */
     /* node -> setback: its last message of a component below that a cut or partition has lost */
     map cut_off;
+    uint32_t used; /* a bit for each component that another one uses */
+    map indicated; /* node and such a component -> the record of its last indication */
     followups *followups;
     reason_notes *notes;   /* only during judge() */
     prolonging prolonging; /* the same */

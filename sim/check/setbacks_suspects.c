@@ -410,6 +410,13 @@ static void keep_direct(suspects *found)
     found->count = count;
 }
 
+/* A component below that has answered the waiting node since its request has done its part. */
+static bool has_answered(const setbacks *s, const endless_wait *wait, uint32_t component)
+{
+    const uint64_t *last = map_find(&s->indicated, (uint64_t)wait->node << 32 | component);
+    return last && *last > wait->since.record;
+}
+
 suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                            const record *overdue)
 {
@@ -459,7 +466,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
     rank_stops(&k, w, true);
     record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
     if (best <= FAULT_REMOTE && !wait->is_common && !s->is_cut &&
-        !(wait->ignored >> silence.component & 1)) {
+        !(wait->ignored >> silence.component & 1) && !has_answered(s, wait, silence.component)) {
         found->silence = silence;
         take_later(&found->since, (moment_of_run){silence.number, silence.at});
     }

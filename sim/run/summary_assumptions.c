@@ -954,6 +954,34 @@ static void put_missing_indication(page *p, const scenario *s, const run_result 
     }
 }
 
+/* The component above it then seems to be the one that does not survive a crash. */
+static void put_missing_suspicion(page *p, const scenario *s, const run_result *r,
+                                  uint32_t component)
+{
+    bool waits = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        waits |= is_surprise(v) && v->property->liveness;
+    }
+    if (!waits || r->breaches == NULL || !s->stack[component].is_of_user ||
+        !algorithm_provides(s->world.stack[component].algorithm, DASIM_DETECTOR) ||
+        breaches_has_indicated(r->breaches, component, DASIM_SUSPECT)) {
+        return;
+    }
+    uint32_t count, i = 0;
+    const record *crashes = breaches_first_crashes(r->breaches, &count);
+    while (i < count && world_is_up(r->world, crashes[i].node)) {
+        i++;
+    }
+    if (i < count) {
+        put_remark(p, "missing_answer", "no suspicion",
+                   g_strdup_printf("node %" PRIu32
+                                   " is down, but %s has never indicated SUSPECT on any node",
+                                   crashes[i].node,
+                                   stack_component_name(&s->world, component).text));
+    }
+}
+
 /* An algorithm in Lua needs no handler for rare indications, such as LOST. */
 static void put_unhandled_indication(page *p, const scenario *s, const run_result *r)
 {
@@ -1220,12 +1248,13 @@ static void put_lost_storage(page *p, const scenario *s, const run_result *r, ui
     }
 }
 
-/* An algorithm of the user above it can have broken the promise instead. */
+/* An algorithm of the user above or below it can have broken the promise instead. */
 static bool is_to_blame(const scenario *s, const run_result *r, uint32_t component)
 {
     bool is = true;
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
-        is &= !(s->stack[i].is_of_user && (world_below(r->world, i) >> component & 1));
+        is &= !(s->stack[i].is_of_user && ((world_below(r->world, i) >> component & 1) ||
+                                           (world_below(r->world, component) >> i & 1)));
     }
     return is && !s->stack[component].is_of_user;
 }
@@ -1284,6 +1313,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_guessed_pairs(p, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         bool is_explained = false;
+        put_missing_suspicion(p, s, r, i);
         put_uncounted_failure(p, s, r, i);
         put_failed_elections(p, s, r, i);
         put_refusing_disks(p, s, r, i);

@@ -193,7 +193,8 @@ static const char *message_name(const scenario *s, const message_count *message)
     return s->world.stack[message->component].algorithm->messages[message->type].name;
 }
 
-/* "GRANT", or "coordinator:GRANT" if another component has sent a message with this name, too. */
+/* "GRANT", or "coordinator:GRANT" if another component has sent a message with this name, too, or
+ * is an algorithm of the user that declares one. */
 static void append_type(GString *words, const scenario *s, const metrics *m, uint32_t index)
 {
     uint32_t count;
@@ -201,7 +202,8 @@ static void append_type(GString *words, const scenario *s, const metrics *m, uin
     const char *name = message_name(s, &all[index]);
     bool is_shared = false;
     for (uint32_t i = 0; i < count; i++) {
-        is_shared |= i != index && all[i].sent > 0 && strcmp(message_name(s, &all[i]), name) == 0;
+        is_shared |= i != index && (all[i].sent > 0 || s->stack[all[i].component].is_of_user) &&
+                     strcmp(message_name(s, &all[i]), name) == 0;
     }
     if (is_shared) {
         g_string_append(words, stack_component_name(&s->world, all[index].component).text);

@@ -90,10 +90,14 @@ static void put_no_requests(page *p, const scenario *s, const run_result *r, uin
         service_is(a->provides, DASIM_ELECTION) ||
         (algorithm_provides(a, DASIM_ELECTION) && !elects_by_itself(r->world, component) &&
          !breaches_has_indicated(r->breaches, component, DASIM_LEADER));
+    const bool has_detector =
+        stack_providers(&s->world, DASIM_DETECTOR) & world_below(r->world, component);
     const char *advice =
         has_clients ? ""
         : algorithm_provides(a, DASIM_MUTEX)
             ? "; add clients, for example workload = lock_clients { entries = 5, hold = \"1ms\" }"
+        : lacks_election && r->has_fault && has_detector
+            ? "; it needs a suspicion of the leader, or elect() in `faults`"
         : lacks_election && r->has_fault
             ? "; it needs elect() in `faults`, on a node that is up, after the other faults and "
               "before the `duration`"

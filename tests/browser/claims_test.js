@@ -438,6 +438,13 @@ function passedOnStepsAreToldOnce() {
         workload = lock_clients { clients = { 0 }, entries = 1 } }`);
     equal(storyOf(run).filter((text) => /^n0 \w+ the resource/.test(text)), ['n0 requests the resource', 'n0 holds the resource now', 'n0 releases the resource'],
         'a request or a grant that a component passes on is told once');
+    const early = runOfText('released_early', `local early = algorithm { name = "early", provides = "mutex", uses = { "mutex" },
+            on_request = { ACQUIRE = function(me) me:request("mutex", "ACQUIRE") end, RELEASE = function() end },
+            on_indication = { GRANTED = function(me) me:indicate("GRANTED") me:request("mutex", "RELEASE") end } }
+        return scenario { nodes = 2, run = early { mutex = mutex.coordinator {} }, workload = lock_clients { clients = { 1 }, entries = 1, hold = "5ms" } }`);
+    equal(storyOf(early).filter((text) => /^n1 \w+ the resource/.test(text)),
+        ['n1 requests the resource', 'n1 holds the resource now', 'n1 releases the resource (only in coordinator)', 'n1 releases the resource'],
+        'a step that the client does not share names its component');
 }
 
 function ownEndOfFaultsIsNoFault() {

@@ -371,3 +371,32 @@ Test (explain_mistakes, a_module_is_not_blamed_for_the_algorithm_above_it) {
         "workload = lock_clients { think = '1ms', hold = '2ms', entries = 2 } }",
         "has not kept a promise", false);
 }
+
+Test (explain_mistakes, a_detector_that_never_suspects_is_named_instead_of_the_election) {
+    static const char text[] =
+        "local fd = algorithm { name = 'fd', provides = 'failure_detector', on_boot = function() "
+        "end } "
+        "return scenario { nodes = 3, run = election.bully { failure_detector = fd {} }, "
+        "faults = { at('100ms', crash(2)) }, duration = '1s' }";
+    expect_words(text, "node 2 is down, but fd has never indicated SUSPECT", true);
+    expect_words(text, "it needs a suspicion of the leader", true);
+    expect_words(text, "survives crashes only", false);
+}
+
+/* It forgets the answer on node 2, and never sends its own GRANT. */
+Test (explain_mistakes, a_lock_that_has_answered_is_not_blamed_for_the_service_above_it) {
+    static const char text[] =
+        "local a = algorithm { name = 'a', provides = 'counter', uses = { 'mutex' }, requests = { "
+        "ADD = { value = 0 } }, "
+        "indications = { ADD_OK = {} }, answers = { ADD = 'ADD_OK' }, messages = { GRANT = {} }, "
+        "on_message = { GRANT = function() end }, "
+        "on_request = { ADD = function(me) me:request('mutex', 'ACQUIRE') end }, "
+        "on_indication = { GRANTED = function(me) me:arm('work', '5ms') end }, "
+        "on_timer = { work = function(me) me:request('mutex', 'RELEASE') if me.id ~= 2 then "
+        "me:indicate('ADD_OK') end end } } "
+        "return scenario { nodes = 3, run = a { mutex = mutex.coordinator {} }, "
+        "workload = request_clients { clients = { 1, 2 }, requests = 1 } }";
+    expect_words(text, "every_request_answered violated", true);
+    expect_words(text, "sent nothing", false);
+    expect_words(text, "coordinator:GRANT", true);
+}
