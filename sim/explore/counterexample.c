@@ -65,6 +65,18 @@ static int64_t last_release_at(const exploration *x, const schedule *t, uint32_t
     return stays_paused ? MAX(t->at[last - 1], now) + MAX(t->gap, 1) : t->at[count];
 }
 
+/* That the scenario allows the client of the node, ns. */
+static int64_t longest_hold(const exploration *x, uint32_t node)
+{
+    const client_program *p = &x->clients[node];
+    int64_t ticks = 0;
+    for (uint32_t i = 0; i < p->count; i++) {
+        ticks = p->actions[i].releases ? MAX(ticks, (int64_t)p->actions[i].wait.max) : ticks;
+    }
+    const int64_t tick = x->options.times.tick;
+    return tick > 0 && ticks < INT64_MAX / tick ? ticks * tick : INT64_MAX;
+}
+
 /* What the client of the node does from step `from` to step `to`. Returns false if it does nothing.
  */
 static bool append_life(const exploration *x, const schedule *t, uint32_t node, guint from,
@@ -109,7 +121,9 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
         g_string_append_c(out, ')');
     }
     /* Also a resource for which it still waits: a repaired algorithm grants it. */
-    const int64_t release_at = last_release_at(x, t, node, now);
+    const int64_t release_at = held == 0 ? MIN(last_release_at(x, t, node, now),
+                                               duration_after(now, longest_hold(x, node)))
+                                         : last_release_at(x, t, node, now);
     for (; unreleased != 0; unreleased &= unreleased - 1) {
         append_call(out, &now, release_at, "unlock", (uint32_t)__builtin_ctz(unreleased), false);
     }
@@ -290,16 +304,34 @@ static void append_pause_of(const exploration *x, uint32_t node, int64_t from, i
     append_fault(x, &f, out);
 }
 
+/* The step that ends the pause of step i; if there is none, the end of the run. */
+static guint end_of_pause(const exploration *x, guint i)
+{
+    guint end = i;
+    while (end < x->result.steps->len &&
+           (step_at(x, end)->node != step_at(x, i)->node || step_at(x, end)->is_message ||
+            step_at(x, end)->input != INPUT_RESUME)) {
+        end++;
+    }
+    return end;
+}
+
+static bool prolongs_pause(const exploration *x, const schedule *t)
+{
+    bool does = false;
+    for (guint i = 0; x->pause > 0 && i < x->result.steps->len; i++) {
+        const search_step *s = step_at(x, i);
+        does |= !s->is_message && s->input == INPUT_PAUSE &&
+                t->at[end_of_pause(x, i)] - t->at[i] > x->pause;
+    }
+    return does;
+}
+
 /* The node pauses in step i, at most until the end of the run. */
 static void append_pause(const exploration *x, const schedule *t, guint i, GString *out)
 {
     const search_step *s = step_at(x, i);
-    guint end = i;
-    while (end < x->result.steps->len &&
-           (step_at(x, end)->node != s->node || step_at(x, end)->is_message ||
-            step_at(x, end)->input != INPUT_RESUME)) {
-        end++;
-    }
+    const guint end = end_of_pause(x, i);
     /* A timer from the start cannot be late, so some attempts pause shortly before it is due. */
     int64_t from = t->pauses || t->seed % 3 == 2 ? MAX(t->at[i] - t->gap / 2, 0) : t->at[i];
     for (guint k = 0; k < i; k++) {
@@ -321,6 +353,19 @@ static bool begins_instant(const exploration *x, const schedule *t, guint i)
     return is_first;
 }
 
+/* Is step i the restart after a crash within a step? A repaired algorithm can reach that crash
+ * later, so the restart has no time of its own. */
+static bool ends_crash_in_step(const exploration *x, guint i)
+{
+    const search_step *s = step_at(x, i);
+    guint before = i;
+    while (before > 0 && step_at(x, before - 1)->node != s->node) {
+        before--;
+    }
+    return !s->is_message && s->input == INPUT_RESTART && before > 0 &&
+           step_at(x, before - 1)->crashes;
+}
+
 /* A crash within step i. A time can select only the first event of an instant. */
 static void append_crash(const exploration *x, const schedule *t, guint i, GString *out)
 {
@@ -336,6 +381,10 @@ static void append_crash(const exploration *x, const schedule *t, guint i, GStri
                           .before_sync = crash->is_before_sync && !crash->is_between,
                           .sends = crash->sends,
                           .immediately = crash->is_immediate && !crash->is_between}};
+    const guint restart = next_restart(x, node.number, i);
+    if (restart < x->result.steps->len && ends_crash_in_step(x, restart)) {
+        f.action.lasts = MAX(t->at[restart] - schedule_handled_at(x, t, i), 1);
+    }
     if (crash->is_between || crash->own > 0 || (i > 0 && schedule_joins_next(x, t, i - 1)) ||
         t->gap == 0) {
         const bool arrives = crash->after == RECORD_RECEIVE;
@@ -389,11 +438,11 @@ static char *faults_of(const exploration *x, const schedule *t)
         if (!s->is_message && s->input == INPUT_PAUSE) {
             append_pause(x, t, i, out);
         }
-        const char *call = s->is_message               ? NULL
-                           : s->input == INPUT_CRASH   ? "crash"
-                           : s->input == INPUT_RESTART ? "recover"
-                           : s->input == INPUT_ELECT   ? "elect"
-                                                       : NULL;
+        const char *call = s->is_message || ends_crash_in_step(x, i) ? NULL
+                           : s->input == INPUT_CRASH                 ? "crash"
+                           : s->input == INPUT_RESTART               ? "recover"
+                           : s->input == INPUT_ELECT                 ? "elect"
+                                                                     : NULL;
         if (call) {
             g_string_append(out, "    at(");
             write_quantity(out, DIMENSION_DURATION, t->at[i]);
@@ -441,7 +490,8 @@ static const char *heading_of(const exploration *x, uint32_t attempt)
 }
 
 /* One comment without empty lines, so that `dasim shrink` replaces all of it. */
-static char *comment_of(const exploration *x, const scenario *s, uint32_t attempt)
+static char *comment_of(const exploration *x, const scenario *s, const schedule *t,
+                        uint32_t attempt)
 {
     violation v;
     if (!explore_violation(x, &v)) {
@@ -461,22 +511,26 @@ static char *comment_of(const exploration *x, const scenario *s, uint32_t attemp
                  "-- The order of two events at the last instant decides. To show it, a client\n"
                  "-- holds the resource longer here, so test a repair with `dasim explore`.\n");
     }
+    if (prolongs_pause(x, t)) {
+        g_string_append(
+            out,
+            "--\n"
+            "-- To keep the order of these steps, a pause is longer here than --faults allows.\n"
+            "-- So test a repair with `dasim explore`.\n");
+    }
     g_free(question);
     g_free(name);
     g_free(base);
     return g_string_free(out, FALSE);
 }
 
-/* A message that is not accepted blocks later ones only if its link has `fifo`. */
 static char *links_of(const exploration *x, const schedule *t)
 {
     GString *out = g_string_new("{ latency = ");
     const uint32_t n = x->config.nodes;
     const int64_t usual = t->latency[0][0];
     write_quantity(out, DIMENSION_DURATION, usual);
-    g_string_append(out, x->options.fifo && (t->gap == 0 || explore_is_selective(x))
-                             ? ", fifo = true"
-                             : "");
+    g_string_append(out, x->options.fifo ? ", fifo = true" : "");
     for (uint32_t i = 0; i < n * n; i++) {
         if (i / n != i % n && t->latency[i / n][i % n] != usual) {
             g_string_append_printf(out, ", link(%u, %u, { latency = ", i / n, i % n);
@@ -690,7 +744,7 @@ char *counterexample_text(const exploration *x, const scenario *s, uint32_t atte
     if (text) {
         GArray *changes = x->options.processes ? changes_of_order(x, &t) : changes_of(x, &t);
         add_change(changes, "seed", seed == 1 ? NULL : g_strdup_printf("%" G_GUINT64_FORMAT, seed));
-        char *comment = comment_of(x, s, attempt), *changed = edited(s, text, changes);
+        char *comment = comment_of(x, s, &t, attempt), *changed = edited(s, text, changes);
         changed = changed ? changed : wrapped(text, changes);
         g_free(text);
         text = draft_set_comment(changed, comment);

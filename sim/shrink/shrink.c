@@ -560,11 +560,31 @@ static bool computes_fifo(const char *text)
     return computes;
 }
 
-int64_t search_latency_max(search *s, const candidate *c)
+/* NULL: it is not valid. */
+static scenario *load_candidate(search *s, const candidate *c)
 {
     char *text = candidate_text(c);
     s->trial.seed = c->seed;
     scenario *of = text ? trial_load(&s->trial, text, NULL) : NULL;
+    g_free(text);
+    return of;
+}
+
+/* A repaired algorithm sends other messages, which could overtake each other without `fifo`. */
+static bool needs_fifo(search *s)
+{
+    scenario *of = load_candidate(s, &s->best);
+    bool needs = false;
+    for (uint32_t i = 0; of && of->world.network.usual.fifo && i < of->world.stack_size; i++) {
+        needs |= (component_assumes(&of->world.stack[i]) & DASIM_FIFO) != 0;
+    }
+    g_clear_pointer(&of, scenario_free);
+    return needs;
+}
+
+int64_t search_latency_max(search *s, const candidate *c)
+{
+    scenario *of = load_candidate(s, c);
     int64_t max = 0;
     if (of) {
         const link_quality *usual = &of->world.network.usual;
@@ -572,7 +592,6 @@ int64_t search_latency_max(search *s, const candidate *c)
                              distribution_sample(&usual->base, UINT64_MAX));
         scenario_free(of);
     }
-    g_free(text);
     return max;
 }
 
@@ -582,7 +601,7 @@ static bool can_lose_links(search *s)
 {
     candidate plain = candidate_copy(&s->best);
     search_set(&plain, "links", NULL);
-    bool can = !computes_fifo(s->best.text) &&
+    bool can = !computes_fifo(s->best.text) && !needs_fifo(s) &&
                search_latency_max(s, &plain) <= search_latency_max(s, &s->best);
     candidate_clear(&plain);
     return can;

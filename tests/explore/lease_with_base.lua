@@ -1,6 +1,9 @@
 -- The lease is too short only if one link has a long `base` and another one a short one.
 -- explore | 3 | violates mutual_exclusion.*; it depends on the `base`
 -- explore | 3 | latency 6.00 ms to 7.00 ms \(all links have a long `base`\)
+-- The scenario of a violation says so if it needs a longer pause than the search.
+-- explore --faults "pause 1 for 3ms" | 1 | node 1 pauses
+-- written | a pause is longer here than --faults allows
 local server = algorithm {
   name = "server", provides = "mutex", promises = { "mutual_exclusion" },
   messages = { ASK = {}, GRANT = {}, LEAVE = {} },
