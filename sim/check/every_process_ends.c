@@ -91,6 +91,20 @@ static guint mark_servers_behind_busy_holders(process_graph *g)
     return count;
 }
 
+/* Timeouts do not end a cycle if each server only tries again. */
+static guint mark_servers_in_old_cycles(process_graph *g)
+{
+    guint count = 0;
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        p->is_stuck = p->body.serves &&
+                      wait_graph_client_holds(g->locks, p->node, p->body.process) &&
+                      wait_graph_has_old_cycle(g->locks, p->node, g->reported_at / 2);
+        count += p->is_stuck;
+    }
+    return count;
+}
+
 /* Returns the number of servers that no request can reach, if only servers are left. Needs a
  * reduction without requests. */
 static guint mark_unreachable_servers(process_graph *g)
@@ -136,7 +150,9 @@ static const char *mark_doubtful(process_graph *g)
     }
     g->keeps_trying = true;
     if (mark_stuck_servers(g) == 0) {
-        return NULL;
+        return mark_servers_in_old_cycles(g) > 0 ? "; for most of the run, each of them has held a "
+                                                   "resource that another one has requested"
+                                                 : NULL;
     }
     return next_stuck(g)->polled
                ? "; dasim cannot know whether such a server waits for a request or for a lock; "

@@ -417,6 +417,31 @@ bool wait_graph_holds(const wait_graph *self, uint32_t node, uint32_t resource)
     return false;
 }
 
+bool wait_graph_client_holds(const wait_graph *self, uint32_t node, uint32_t process)
+{
+    const uint32_t id = wait_graph_process(self, node, process);
+    return id < self->clients->len && client_at(self, id)->held.count > 0;
+}
+
+bool wait_graph_has_old_cycle(const wait_graph *self, uint32_t node, int64_t before)
+{
+    uint32_t next = node;
+    for (uint32_t i = 0; i < self->nodes; i++) {
+        const set *requested = &client_at(self, next)->to_write;
+        const member *oldest = requested->count > 0 ? &requested->members[0] : NULL;
+        const set *holders = oldest ? &self->holders[oldest->id] : NULL;
+        if (oldest == NULL || oldest->since.at >= before || holders->count == 0 ||
+            holders->members[0].since.at >= before || holders->members[0].is_replaced) {
+            return false;
+        }
+        next = client_at(self, holders->members[0].id)->node;
+        if (next == node) {
+            return i > 0;
+        }
+    }
+    return false;
+}
+
 lock_end wait_graph_last_end(const wait_graph *self, uint32_t resource)
 {
     return resource < self->resources ? self->ends[resource] : (lock_end){0};

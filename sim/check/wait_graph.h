@@ -72,6 +72,11 @@ bool wait_graph_wants(const wait_graph *g, uint32_t node, uint32_t resource);
 bool wait_graph_holds(const wait_graph *g, uint32_t node, uint32_t resource);
 /* Is the last request of the node for the resource only for reading? */
 bool wait_graph_node_reads(const wait_graph *g, uint32_t node, uint32_t resource);
+/* Does the process hold any resource? */
+bool wait_graph_client_holds(const wait_graph *g, uint32_t node, uint32_t process);
+/* Do requests of nodes and holders form a cycle through this node that was closed before this time?
+ * Such a request stays if its client gives up an attempt. */
+bool wait_graph_has_old_cycle(const wait_graph *g, uint32_t node, int64_t before);
 
 /* When the last client that held a resource lost it, and what happened before. */
 typedef struct lock_end {

@@ -21,7 +21,8 @@
  * the clock for this, which nobody sees; but the durations are among its parameters. So a loop that
  * asks components must go on for longer than all of these, unless all its answers are final, such
  * as the end of a stream. A component of the user can have any limit in its code. So such a loop is
- * not certain if this component has read its clock, or if it changes its state in each period.
+ * not certain if this component has used its clock or a timer, or if its state changes or messages
+ * are sent in each period.
  *
  * A timeout changes nothing only if the attempts together are like one long wait. So it is with a
  * resource, as long as the request of the node is pending. A grant that comes too late ends this
@@ -103,21 +104,23 @@ static bool is_unchanged(const processes *self, const world *w, uint32_t id)
                 : l->changes == s->change.count);
 }
 
-static bool user_reads_clock(const processes *self, const world *w)
+static bool user_measures_time(const processes *self, const world *w)
 {
-    bool reads = false;
-    for (uint32_t i = 0; self->config.of_user >> i != 0 && !reads; i++) {
-        reads = (self->config.of_user >> i & 1) && world_has_read_clock(w, i);
+    bool does = false;
+    for (uint32_t i = 0; self->config.of_user >> i != 0 && !does; i++) {
+        does = (self->config.of_user >> i & 1) &&
+               (world_has_read_clock(w, i) || world_shortest_timer(w, i) > 0);
     }
-    return reads;
+    return does;
 }
 
-/* A checksum of the states and random draws of the components of the user. */
+/* A checksum of the states and random draws of the components of the user, and of the number of
+ * messages: their latencies can decide a race in such a component. */
 static uint64_t states_of_user(const processes *self, const world *w)
 {
     uint64_t sum = 0;
     for (uint32_t node = 0; self->config.of_user != 0 && node < world_nodes(w); node++) {
-        sum += world_hash_of_node(w, node, self->config.of_user);
+        sum += world_hash_of_node(w, node, self->config.of_user) + world_messages_sent(w, node);
     }
     return sum;
 }
@@ -126,7 +129,7 @@ static uint64_t states_of_user(const processes *self, const world *w)
 static bool has_lasted(const processes *self, const world *w, uint32_t id)
 {
     const process_loop *l = &process_state_of(self, w)->processes[id].loop;
-    if (l->looks.can_change && user_reads_clock(self, w)) {
+    if (l->looks.can_change && user_measures_time(self, w)) {
         return false;
     }
     if (!l->looks.can_change || self->patience == 0) {
@@ -458,7 +461,7 @@ bool processes_cycle(const processes *self, const world *w)
 int64_t processes_certain_at(const processes *self, const world *w)
 {
     int64_t last = -1;
-    for (uint32_t id = 0; id < self->count && !user_reads_clock(self, w); id++) {
+    for (uint32_t id = 0; id < self->count && !user_measures_time(self, w); id++) {
         const process *p = &process_state_of(self, w)->processes[id];
         if (process_is_alive(p) && p->loop.looks.length > 0 && !has_lasted(self, w, id)) {
             const int64_t wait = duration_after(self->patience, load_set_back(w));

@@ -119,6 +119,11 @@ bool world_has_armed_timer(const world *w, uint32_t node, uint32_t component)
     return false;
 }
 
+uint64_t world_messages_sent(const world *w, uint32_t node)
+{
+    return core_of(w, node)->sent;
+}
+
 bool world_is_involved(const world *w, uint32_t node)
 {
     for (uint32_t i = 0; i < w->config.stack_size; i++) {

@@ -449,6 +449,8 @@ bool world_has_overdue_timer(const world *w, uint32_t node, uint32_t component);
 bool world_has_armed_timer(const world *w, uint32_t node, uint32_t component); /* not expired */
 /* True if the node has an armed timer, or has ever sent a message to another node. */
 bool world_is_involved(const world *w, uint32_t node);
+/* The messages that the node has sent to other nodes so far. */
+uint64_t world_messages_sent(const world *w, uint32_t node);
 /* True if events wait because the node is paused or busy. */
 bool world_has_waiting_events(const world *w, uint32_t node);
 int64_t world_local_time(const world *w, uint32_t node);

@@ -272,3 +272,27 @@ Test (explain_processes,
                  "every_process_ends holds", true);
     expect_words(POLLS_OWN_MEMORY("", "me.reads > 0"), "every_process_ends violated", true);
 }
+
+/* A process polls a memory that takes this step in each read, and always returns 0. */
+#define POLLS_WITH(step)                                                                           \
+    "local a = algorithm { name = 'a', provides = 'memory', messages = { M = {} }, "               \
+    "on_message = { M = function() end }, on_timer = { t = function() end }, "                     \
+    "on_request = { WRITE = function() end, READ = function(me, m) " step                          \
+    " me:indicate('READ_DONE', { tag = m.tag, value = 0 }) end } } "                               \
+    "return scenario { nodes = 2, run = a {}, duration = '20s', processes = { "                    \
+    "process(0, function(p) while p:read(0) == 0 do p:sleep('10ms') end end) } }"
+
+Test (explain_processes, a_loop_is_not_certain_if_an_algorithm_of_the_user_sends_or_has_a_timer) {
+    expect_words(POLLS_WITH(""), "every_process_ends violated", true);
+    expect_words(POLLS_WITH("me:send(1, 'M')"), "every_process_ends inconclusive", true);
+    expect_words(POLLS_WITH("me:arm('t', '1ms')"), "every_process_ends inconclusive", true);
+}
+
+Test (explain_processes, servers_that_count_their_attempts_do_not_hide_a_cycle_of_locks) {
+    expect_words("local function server(a, b) return process(a + 1, function(p) p:serve() "
+                 "local attempts = 0 p:lock(a) p:sleep('5ms') "
+                 "while not p:lock(b, { timeout = '10ms' }) do attempts = attempts + 1 end "
+                 "end) end return scenario { nodes = 3, resources = 2, duration = '5s', "
+                 "run = mutex.coordinator {}, processes = { server(0, 1), server(1, 0) } }",
+                 "each of them has held a resource that another one has requested", true);
+}
