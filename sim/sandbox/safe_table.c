@@ -8,11 +8,12 @@
 #include <lauxlib.h>
 #include <lualib.h>
 
-/* The argument must be a table or have an __index. */
+/* The argument must be a table or have an __index, but must not be a string. */
 static void check_list(lua_State *lua, int argument)
 {
     if (lua_type(lua, argument) != LUA_TTABLE) {
-        if (luaL_getmetafield(lua, argument, "__index") == LUA_TNIL)
+        if (lua_type(lua, argument) == LUA_TSTRING ||
+            luaL_getmetafield(lua, argument, "__index") == LUA_TNIL)
             luaL_checktype(lua, argument, LUA_TTABLE);
         lua_pop(lua, 1); /* the functions count their arguments */
     }
@@ -174,6 +175,7 @@ static int unpack(lua_State *lua)
     lua_Integer last = lua_isnoneornil(lua, 3) ? luaL_len(lua, 1) : luaL_checkinteger(lua, 3);
     if (first > last)
         return 0;
+    check_list(lua, 1);
     uint64_t n = (uint64_t)last - (uint64_t)first;
     if (n >= SAFE_VALUES_MAX || !lua_checkstack(lua, (int)n + 1))
         return luaL_error(lua, "too many results to unpack; the maximum is %d", SAFE_VALUES_MAX);

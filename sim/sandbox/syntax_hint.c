@@ -276,7 +276,8 @@ static char *misread_line(const char *words, long stop, const char *text, size_t
             found = NULL;
         else if (found == NULL && has_key_with_colon(code, message))
             found = "write an entry of a table as key = value, without a colon";
-        else if (found == NULL && number < stop && has_decrement(text, all, begin, begin + length))
+        else if (found == NULL && number < stop && !strchr(code, '=') &&
+                 has_decrement(text, all, begin, begin + length))
             found = "-- begins a comment; to subtract 1, write x = x - 1";
         if (found || (number < stop && *code)) {
             hint = found;

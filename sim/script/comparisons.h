@@ -12,7 +12,8 @@
 
 #define NEVER_A_TABLE                                                                              \
     "never equal to a table; compare its parts, or use sub(1) for a copy of a list"
-#define NOT_COMES_FIRST "Lua reads `not a == b` as `(not a) == b`; write a ~= b"
+#define NOT_COMES_FIRST                                                                            \
+    "Lua applies `not` before it compares; add the parentheses that you mean, as in not (a == b)"
 #define ASSERTS_FUNCTION                                                                           \
     "the condition of this assertion is a function, which is always true; call it, as in "         \
     "has_quorum(me)"

@@ -561,8 +561,8 @@ static void refuse_misread_operands(lua_State *L)
     }
     if (loop != SOURCE_NOWHERE) {
         fail_at(L, source_line(&text, loop),
-                "this loop counts up, so it does not run; to count down, add the step: for i = 4, "
-                "0, -1");
+                "a loop without a step counts up; to count down, write for i = 4, 0, -1; to count "
+                "up, add the step 1");
     }
 }
 

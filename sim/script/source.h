@@ -66,8 +66,8 @@ size_t source_joined_constants(const source *s);
 size_t source_cut_unpack(const source *s);
 /* Offset of the comma in the first `local NAME = 0,5`; SOURCE_NOWHERE if there is none. */
 size_t source_number_with_comma(const source *s);
-/* Offset of the first `not` in `not a == b` or `not a ~= b`, unless b is a field, true, false, or
- * begins with `not`; SOURCE_NOWHERE if there is none. */
+/* Offset of the first `not` in `not a == b` or `not a ~= b`, unless b is a field, true or false,
+ * or a or b begins with `not`; SOURCE_NOWHERE if there is none. */
 size_t source_not_before_comparison(const source *s);
 /* Offset of the first loop that counts down without a step: `for i = 4, 0 do`, `for i = #t, 1 do`
  * or `for i = n - 1, 0 do`; SOURCE_NOWHERE if there is none. */

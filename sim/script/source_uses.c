@@ -625,6 +625,10 @@ size_t source_not_before_comparison(const source *s)
         if (!token_is(s, &t, "not") || !next_token(s, t.at + t.size, &next)) {
             continue;
         }
+        if (token_is(s, &next, "not")) { /* `not not a` makes a boolean on purpose */
+            t = next;
+            continue;
+        }
         const bool is_length = token_is(s, &next, "#");
         const bool compares = skip_operand(s, &next) &&
                               (token_is(s, &next, "==") ||

@@ -218,15 +218,18 @@ Test (comparisons, the_search_for_their_origins_is_counted) {
 }
 
 Test (comparisons, the_result_of_not_is_compared_only_with_true_or_false) {
-    check("if not me.phase == 'busy' then return end", "", "write a ~= b");
-    check("if not m.n == me.n then return end", "", "write a ~= b");
-    check("if not m.from == me.id then return end", "", "write a ~= b");
-    check("", "if not #run.DONE == 1 then return 'no' end", "write a ~= b");
-    check("", "print(not run.nodes[0].log[1] == run.nodes[1].log[1])", "write a ~= b");
+    check("if not me.phase == 'busy' then return end", "", "not (a == b)");
+    check("if not m.n == me.n then return end", "", "not (a == b)");
+    check("if not m.from == me.id then return end", "", "not (a == b)");
+    check("", "if not #run.DONE == 1 then return 'no' end", "not (a == b)");
+    check("", "print(not run.nodes[0].log[1] == run.nodes[1].log[1])", "not (a == b)");
     check("print(not m.ok == me.ok, not m.ok == not me.ok, not (m.n == 1), not m.ok == true) "
           "print((m.ok and 1 or not me.ok) == 1, (not m.ok and 1) == me.n) "
           "local x = not m.ok if x then x = 1 end print(x == 1)",
           "", NULL);
+    check(
+        "local a, b = m.ok, me.ok print(not not a == b, (not a) == b) for _ = #me.log, 1, 1 do end",
+        "", NULL);
 }
 
 Test (comparisons, a_field_without_me_is_no_value) {
