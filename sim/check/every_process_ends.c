@@ -148,11 +148,21 @@ static const char *mark_doubtful(process_graph *g)
                "most of the run: if it releases the lock later, set a longer `duration`; a standby "
                "can use p:try_lock in a loop";
     }
+    g->keeps_waiting = true;
+    const guint waiting = mark_stuck_servers(g);
+    g->keeps_waiting = false;
+    if (waiting > 0) {
+        return "; this has lasted for most of the run, which does not show whether the algorithm "
+               "will still answer";
+    }
     g->keeps_trying = true;
     if (mark_stuck_servers(g) == 0) {
         return mark_servers_in_old_cycles(g) > 0 ? "; for most of the run, each of them has held a "
                                                    "resource that another one has requested"
                                                  : NULL;
+    }
+    if (next_stuck(g)->tries_free_resource) {
+        return "; the lock has granted it to nobody for most of the run";
     }
     return next_stuck(g)->polled
                ? "; dasim cannot know whether such a server waits for a request or for a lock; "

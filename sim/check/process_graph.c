@@ -250,6 +250,8 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         blocked_call attempt = {0};
         g_free(blockers_of_try(g->sets, p.node, p.body.index, 0, &attempt));
         p.failures = attempt.failures;
+        p.tries_free_resource =
+            wait_graph_asks_for_free(g->locks, p.node, p.body.process, p.body.object, r->at / 2);
         p.blocked.can_be_request = attempt.can_be_request;
         blocked_call_clear(&attempt);
         if (!tries_again(&p)) {
@@ -803,7 +805,8 @@ static bool has_future(const process_graph *g, const process *p)
 
 bool tries_resource_again(const process *p)
 {
-    return p->body.serves && p->step != PROCESS_WAITS && p->body.holder != NOBODY;
+    return p->body.serves && p->step != PROCESS_WAITS &&
+           (p->body.holder != NOBODY || p->tries_free_resource);
 }
 
 bool tries_again(const process *p)
@@ -838,7 +841,8 @@ static bool attempt_can_succeed(const process_graph *g, const process *p)
     }
     if (tries_resource_again(p)) {
         const process *holder = find(g->processes, &g->by_number, p->body.holder);
-        return (holder && holder->continues) || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
+        return (holder && holder->continues) ||
+               (!p->tries_free_resource && (p->body.future & (FUTURE_FAULT | FUTURE_EVENT)));
     }
     bool can = false;
     blocked_call attempt;
@@ -873,8 +877,18 @@ static bool blockers_continue(const process_graph *g, const process *p)
     return some;
 }
 
+static bool is_old_wait_of_server(const process_graph *g, const process *p)
+{
+    return p->body.serves && p->step == PROCESS_WAITS && p->body.since <= g->reported_at / 2 &&
+           (p->body.awaits == AWAITS_RESOURCE || p->body.awaits == AWAITS_SERVICE ||
+            p->body.awaits == AWAITS_REPLY);
+}
+
 static bool can_continue(const process_graph *g, const process *p)
 {
+    if (g->keeps_waiting && is_old_wait_of_server(g, p)) {
+        return blockers_continue(g, p);
+    }
     if (g->keeps_trying && tries_again(p)) {
         return attempt_can_succeed(g, p);
     }

@@ -44,6 +44,7 @@ typedef struct process {
     bool continues;              /* it can; in the last reduction */
     bool needs_request;          /* it cannot continue without one; valid with `only_posters` */
     bool could_share;            /* it wants to read a resource, and its holder only reads, too */
+    bool tries_free_resource;    /* a server; nobody has held it in the second half of the run */
     bool is_in_cycle;            /* see find_cycles_of_locks() */
     bool was_stuck_before_pause; /* so the pause of its node is not the reason */
     bool is_stuck, is_listed;
@@ -82,6 +83,8 @@ typedef struct process_graph {
     map sides;             /* with `only_posters`: each side of streams that a process has open
                             * -> one of these processes continues */
     bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
+    bool keeps_waiting;    /* assume that no later event ends a wait of a server for an algorithm
+                            * that has lasted for the second half of the run */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_incomplete;    /* after an interrupt, the blockers of a process were left out */
     bool is_final;         /* a node that is paused now is never resumed */
@@ -116,7 +119,7 @@ bool is_frozen(const process_graph *g, const process *p);
 /* It is a server whose last calls have all failed to take the same locks, were futile, have found
  * no room, or have only read words. */
 bool tries_again(const process *p);
-/* The same for the resource `object`, which `holder` has. */
+/* The same for the resource `object`, which `holder` has, or which the lock does not grant. */
 bool tries_resource_again(const process *p);
 
 process *process_at(const process_graph *g, guint i);

@@ -206,6 +206,7 @@ static uint32_t on_wait(wait_graph *self, uint32_t id, uint32_t resource)
         return NOBODY;
     }
     add(&c->wanted, resource, self->now);
+    c->asked_at = self->now.at;
     return id;
 }
 
@@ -440,6 +441,16 @@ bool wait_graph_has_old_cycle(const wait_graph *self, uint32_t node, int64_t bef
         }
     }
     return false;
+}
+
+bool wait_graph_asks_for_free(const wait_graph *self, uint32_t node, uint32_t process,
+                              uint32_t resource, int64_t since)
+{
+    const uint32_t id = wait_graph_process(self, node, process);
+    const member *request = find(&client_at(self, node)->to_write, resource);
+    return request && request->since.at <= since && self->holders[resource].count == 0 &&
+           self->ends[resource].at.at <= since && id < self->clients->len &&
+           client_at(self, id)->asked_at > since;
 }
 
 lock_end wait_graph_last_end(const wait_graph *self, uint32_t resource)

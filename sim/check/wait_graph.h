@@ -77,6 +77,10 @@ bool wait_graph_client_holds(const wait_graph *g, uint32_t node, uint32_t proces
 /* Do requests of nodes and holders form a cycle through this node that was closed before this time?
  * Such a request stays if its client gives up an attempt. */
 bool wait_graph_has_old_cycle(const wait_graph *g, uint32_t node, int64_t before);
+/* Has the process made a new attempt after this time, while the request of its node to write the
+ * resource was pending and no client held it? */
+bool wait_graph_asks_for_free(const wait_graph *g, uint32_t node, uint32_t process,
+                              uint32_t resource, int64_t since);
 
 /* When the last client that held a resource lost it, and what happened before. */
 typedef struct lock_end {

@@ -24,6 +24,7 @@ typedef struct client {
     set read;         /* resources that the last request of a node only reads */
     set to_write;     /* that a node has requested for writing, even if its client has given up */
     uint64_t search;  /* the last search that reached this client */
+    int64_t asked_at; /* when it last began to wait */
 } client;
 
 struct wait_graph {

@@ -296,3 +296,35 @@ Test (explain_processes, servers_that_count_their_attempts_do_not_hide_a_cycle_o
                  "run = mutex.coordinator {}, processes = { server(0, 1), server(1, 0) } }",
                  "each of them has held a resource that another one has requested", true);
 }
+
+#define TRIES_AFTER(fault)                                                                         \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '2s', "                   \
+    "faults = { " fault " }, processes = { "                                                       \
+    "process(1, function(p) p:lock(0) p:sleep('50ms') p:unlock(0) end), "                          \
+    "process(2, function(p) p:serve() while true do p:sleep('10ms') "                              \
+    "if p:lock(0, { timeout = '20ms' }) then p:unlock(0) end end end) } }"
+
+Test (explain_processes, a_server_that_tries_a_resource_which_nobody_receives_is_not_idle) {
+    expect_words(TRIES_AFTER(""), "every_process_ends holds", true);
+    expect_words(TRIES_AFTER("at('5ms', crash(1))"), "has granted it to nobody", true);
+    expect_words(TRIES_AFTER("at('5ms', crash(0))"), "has granted it to nobody", true);
+}
+
+/* A timer counts for ever, so the algorithm could still answer. It never does. */
+#define SERVER_WAITS(declarations, call)                                                           \
+    "local a = algorithm { name = 'a', state = { ticks = 0 }, " declarations ", "                  \
+    "on_boot = function(me) me:arm('t', '1s') end, "                                               \
+    "on_timer = { t = function(me) me.ticks = me.ticks + 1 me:arm('t', '1s') end } } "             \
+    "return scenario { nodes = 1, run = a {}, "                                                    \
+    "processes = { process(0, function(p) p:serve() " call " end) } }"
+
+Test (explain_processes, a_timer_does_not_make_a_server_without_an_answer_idle) {
+    expect_words(SERVER_WAITS("provides = 'mutex', on_request = { ACQUIRE = function() end, "
+                              "RELEASE = function() end }",
+                              "p:lock(0)"),
+                 "every_process_ends inconclusive", true);
+    expect_words(SERVER_WAITS("requests = { GET = {} }, indications = { OK = {} }, "
+                              "answers = { GET = 'OK' }, on_request = { GET = function() end }",
+                              "p:ask('GET')"),
+                 "every_process_ends inconclusive", true);
+}
