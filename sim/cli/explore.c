@@ -103,6 +103,11 @@ static int write_counterexample(const arguments *a, const exploration *x, const 
             g_string_append(text, "The scenario moves a request a little, so that it follows an "
                                   "answer of the same instant.\nIf your own times cannot differ in "
                                   "this way, the two overlap, and no run has this violation.\n");
+        } else if (x->moves_request_at_tie) {
+            g_string_append(text,
+                            "The scenario moves a request a little. With your own times, the order "
+                            "of events of one\ninstant can decide, and `dasim run` may not have "
+                            "this violation.\n");
         }
         if (counterexample_draws(x)) {
             g_string_append(text,

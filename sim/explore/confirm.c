@@ -238,24 +238,16 @@ static void keep_details(exploration *x, trial *t, const char *text, uint32_t at
     scenario_free(s);
 }
 
-/* At one instant, timers and messages come in the order of the run, unless nodes pause. */
-static bool fixes_order(const exploration *x, uint32_t attempt)
+/* In what the scenario of this attempt differs from the steps at one instant. */
+static void keep_differences(exploration *x, uint32_t attempt)
 {
     schedule t = {0};
-    const bool fixes =
-        !schedule_has_ties(x) || (schedule_make(&t, x, attempt) && t.pauses && t.seed == 0);
+    const bool is_made = schedule_make(&t, x, attempt);
+    const bool moves = is_made && x->options.times.tick > 0 && schedule_moves_request(x, &t);
+    x->order_can_differ = !schedule_fixes_order(x, &t);
+    x->moves_request = moves && explore_has_request_at_answer(x, false);
+    x->moves_request_at_tie = moves && x->order_can_differ;
     g_free(t.at);
-    return fixes;
-}
-
-/* Can the violation rest on a request that the scenario of this attempt has moved? */
-static bool moves_request(const exploration *x, uint32_t attempt)
-{
-    schedule t = {0};
-    const bool moves = explore_has_request_at_answer(x, false) && schedule_make(&t, x, attempt) &&
-                       schedule_moves_request(x, &t);
-    g_free(t.at);
-    return moves;
 }
 
 /* How many seeds this attempt tries. */
@@ -376,8 +368,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
         keep_reason(x, t.reason);
         keep_failure(x, &t, text);
         keep_details(x, &t, text, attempt);
-        x->order_can_differ = !fixes_order(x, attempt);
-        x->moves_request = moves_request(x, attempt);
+        keep_differences(x, attempt);
     } else if (text && t.error && error && *error == NULL) {
         *error = with_original_line(x->scenario, t.error, text);
     }

@@ -511,6 +511,11 @@ static char *comment_of(const exploration *x, const scenario *s, const schedule 
                  "-- The order of two events at the last instant decides. To show it, a client\n"
                  "-- holds the resource longer here, so test a repair with `dasim explore`.\n");
     }
+    if (!schedule_fixes_order(x, t)) {
+        g_string_append(out, "--\n"
+                             "-- Events of one instant can have another order in this scenario, so "
+                             "its steps can differ.\n");
+    }
     if (prolongs_pause(x, t)) {
         g_string_append(
             out,

@@ -79,7 +79,8 @@ typedef struct exploration {
     bool order_can_differ; /* in the repeated run, among the steps of one instant */
     bool steps_differ;     /* that run lacks a message of the steps */
     bool moves_request;    /* that run can owe its violation to a request that is a little late */
-    char warning[400];     /* the first of a channel in the repeated run (notes.h); "": none */
+    bool moves_request_at_tie; /* the same, if a step comes before a timer of the same instant */
+    char warning[400];         /* the first of a channel in the repeated run (notes.h); "": none */
     char property_error[400]; /* with which a function fails at the end of a random run; "": none */
     uint64_t *case_seeds; /* for each case of `reach`: the first random run that reaches it, or 0;
                            * NULL: there were no such runs */

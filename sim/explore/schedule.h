@@ -32,6 +32,11 @@ bool schedule_moves_request(const exploration *x, const schedule *t);
 int64_t schedule_end(const exploration *x, const schedule *t);
 /* Does a step come before a timer that is due, or before a message of its node to itself? */
 bool schedule_has_ties(const exploration *x);
+/* At one instant, timers and messages come in the order of the run, unless nodes pause. */
+static inline bool schedule_fixes_order(const exploration *x, const schedule *t)
+{
+    return !schedule_has_ties(x) || (t->pauses && t->seed == 0);
+}
 /* When the message arrives at its node. It must have a step in which it arrives. */
 int64_t schedule_arrival(const exploration *x, const schedule *t, const search_message *m);
 /* With `accepts`: does the message wait at its node, because no latency of its link is so long? The

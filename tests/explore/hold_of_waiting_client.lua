@@ -1,4 +1,5 @@
--- The client never receives the lock. If a repair grants it, the client holds it only as long as in this file.
+-- The client never receives the lock. If a repair grants it, the client holds it only as long as
+-- in this file.
 -- explore | 1 | every_request_granted +violated
 -- repaired | --set repaired=true
 local repaired = param("repaired", false)
@@ -8,7 +9,9 @@ local lock = algorithm {
     ACQUIRE = function(me) me:send(0, "ASK") end,
     RELEASE = function(me) me:disarm("limit") end },
   on_message = {
-    ASK = function(me, m) if repaired then me:send(m.from, "GRANT") else me:arm("idle", "50ms") end end,
+    ASK = function(me, m)
+      if repaired then me:send(m.from, "GRANT") else me:arm("idle", "50ms") end
+    end,
     GRANT = function(me) me:arm("limit", "5ms") me:indicate("GRANTED") end },
   on_timer = { idle = function() end, limit = function(me) me:check(false, "held too long") end },
 }

@@ -1,5 +1,6 @@
--- Lamport's lock, but a node does not wait for the answers of the others. No message overtakes another
--- one in the run that shows it. The scenario keeps `fifo`, because the repaired lock sends more messages.
+-- Lamport's lock, but a node does not wait for the answers of the others. No message overtakes
+-- another one in the run that shows it. The scenario keeps `fifo`, because the repaired lock can
+-- send more messages.
 -- explore --entries 1 | 1 | mutual_exclusion +violated
 -- written | fifo = true
 -- repaired | --set repaired=true

@@ -1,5 +1,5 @@
--- Node 0 stores its grant only after it has sent it. A repaired lock can send later, and crashes later then.
--- So the restart belongs to the crash, and has no time of its own.
+-- Node 0 stores its grant only after it has sent it. A repaired lock can send later, and then
+-- crashes later. So the restart belongs to the crash, and has no time of its own.
 -- explore --faults "restart 1 of 0" | 1 | crashes immediately after it has sent 1 message
 -- written | immediately = true, lasts = "1ms"
 local lock = algorithm {
