@@ -235,6 +235,9 @@ void processes_variables_changed(const processes *p, const world *w);
 
 /* A process makes the same steps again and again, with the same answers. */
 bool processes_cycle(const processes *p, const world *w);
+/* Such a process waits for an algorithm that has answered it so far, in a
+ * call that it made after this time. */
+bool processes_cycle_in_call(const processes *p, const world *w, int64_t after);
 /* The time after which the present loops are certain to be endless, because no timeout of a
  * component can change their answers any more. -1: no loop waits for such a time. */
 int64_t processes_certain_at(const processes *p, const world *w);

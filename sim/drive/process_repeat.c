@@ -458,6 +458,19 @@ bool processes_cycle(const processes *self, const world *w)
     return cycle;
 }
 
+bool processes_cycle_in_call(const processes *self, const world *w, int64_t after)
+{
+    bool does = false;
+    for (uint32_t id = 0; id < self->count && !does; id++) {
+        const process *p = &process_state_of(self, w)->processes[id];
+        const bool needs_process =
+            p->kind == OPERATION_CALL || p->kind == OPERATION_AWAIT || p->kind == OPERATION_HEAR;
+        does = p->phase == PHASE_WAITING && p->since > after && !needs_process &&
+               p->loop.misses == 0 && process_cycles(self, w, id) && !process_repeats(self, w, id);
+    }
+    return does;
+}
+
 int64_t processes_certain_at(const processes *self, const world *w)
 {
     int64_t last = -1;

@@ -365,6 +365,27 @@ static bool stop_and_settle(execution *x, bool follows_duration, bool wakes_node
     return true;
 }
 
+/* A holder in an endless loop goes on through the second phase, and makes no progress. So the end
+ * can find it in a call that has had no time for its answer. */
+static bool has_late_call(const execution *x, int64_t after)
+{
+    const session *s = x->session;
+    return s->processes && world_look_ahead(s->world).next < INT64_MAX &&
+           processes_cycle_in_call(s->processes, s->world, after);
+}
+
+/* Looks for a moment without such a call. Returns false if the run must end now. */
+static bool finish_late_calls(execution *x, int64_t after)
+{
+    enum { INSTANTS_MAX = 1000 };
+    for (uint32_t i = 0; i < INSTANTS_MAX && has_late_call(x, after); i++) {
+        if (!execution_finish_time(x, world_look_ahead(x->session->world).next)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Has the second phase been too short for the messages and the timeouts that are pending? */
 static bool is_too_short(const execution *x, const settling *seen)
 {
@@ -411,9 +432,14 @@ static char *run_settling(execution *x, int64_t since)
         !execution_find_slow_message(x, &slow)) {
         return NULL;
     }
+    const int64_t middle = since + (world_now(x->session->world) - since) / 2;
+    if (takes_place && !finish_late_calls(x, middle)) {
+        g_free(slow);
+        return NULL;
+    }
     seen.quiet = session_last_progress(x->session) > progress ? 0 : seen.quiet;
     x->is_at_rest = true;
-    if (x->result->status == RUN_DONE && is_too_short(x, &seen)) {
+    if (x->result->status == RUN_DONE && (is_too_short(x, &seen) || has_late_call(x, middle))) {
         x->unseen.is_short = true;
         execution_end_early(x, RUN_SHORT, why_short(x));
         slow = slow ? slow : why_election_can_change(x, seen.last_change);

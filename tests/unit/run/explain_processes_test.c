@@ -306,8 +306,8 @@ Test (explain_processes, servers_that_count_their_attempts_do_not_hide_a_cycle_o
 
 Test (explain_processes, a_server_that_tries_a_resource_which_nobody_receives_is_not_idle) {
     expect_words(TRIES_AFTER(""), "every_process_ends holds", true);
-    expect_words(TRIES_AFTER("at('5ms', crash(1))"), "has granted it to nobody", true);
-    expect_words(TRIES_AFTER("at('5ms', crash(0))"), "has granted it to nobody", true);
+    expect_words(TRIES_AFTER("at('5ms', crash(1))"), "its node has not received it", true);
+    expect_words(TRIES_AFTER("at('5ms', crash(0))"), "its node has not received it", true);
 }
 
 /* A timer counts for ever, so the algorithm could still answer. It never does. */
@@ -327,4 +327,18 @@ Test (explain_processes, a_timer_does_not_make_a_server_without_an_answer_idle) 
                               "answers = { GET = 'OK' }, on_request = { GET = function() end }",
                               "p:ask('GET')"),
                  "every_process_ends inconclusive", true);
+}
+
+/* A round takes 12 ms, so some of these runs would end while a message is in flight. */
+Test (explain_processes, the_end_of_settle_is_no_violation_for_a_holder_that_goes_on) {
+    for (int duration = 1000; duration < 1012; duration++) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = 2, resources = 2, run = mutex.coordinator {}, "
+            "duration = '%dms', processes = { process(1, function(p) p:serve() p:lock(0) "
+            "while true do p:lock(1) p:unlock(1) p:sleep('10ms') end end) } }",
+            duration);
+        expect_words(text, "every_process_ends holds", true);
+        expect_words(text, "every_request_granted holds", true);
+        g_free(text);
+    }
 }
