@@ -102,7 +102,8 @@ static const dasim_param params[] = {
                  "all nodes give up the old token before there is a new one",
                  .needs = "acknowledge and regenerate", .tolerates = DASIM_NO_CRASH},
     [FENCING] = {"fencing", DASIM_SWITCH, 0, 0, 1, "each grant has a fencing token"},
-    [FIRST] = {"first", DASIM_ID, 0, 0, UINT32_MAX - 1, "node at which the token starts"},
+    [FIRST] = {"first", DASIM_ID, 0, 0, UINT32_MAX - 1,
+               "node at which the token starts; that of resource r starts r steps later"},
     {0},
 };
 

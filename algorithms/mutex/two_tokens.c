@@ -45,7 +45,8 @@ static const dasim_message messages[] = {
 enum param { FIRST };
 
 static const dasim_param params[] = {
-    [FIRST] = {"first", DASIM_ID, 0, 0, UINT32_MAX - 1, "node at which both tokens start"},
+    [FIRST] = {"first", DASIM_ID, 0, 0, UINT32_MAX - 1,
+               "node at which both tokens start; those of resource r start r steps later"},
     {0},
 };
 

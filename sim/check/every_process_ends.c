@@ -162,7 +162,7 @@ static const char *mark_doubtful(process_graph *g)
                                                  : NULL;
     }
     if (next_stuck(g)->tries_free_resource) {
-        return "; the lock has granted it to nobody for most of the run";
+        return "; for most of the run, no process has held it, and its node has not received it";
     }
     return next_stuck(g)->polled
                ? "; dasim cannot know whether such a server waits for a request or for a lock; "
