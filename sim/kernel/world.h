@@ -40,6 +40,7 @@ static inline coming_message world_coming(const world *w)
     return ((const world_head *)(const void *)w)->coming;
 }
 
+/* An observer must not keep `w`: a run can go on in a restored world, and frees the old one. */
 typedef struct observer {
     void *self;
     void (*on_record)(void *self, const world *w, const record *r);

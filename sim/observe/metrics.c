@@ -370,6 +370,7 @@ static void follow_answer_rate(metrics *m, const record *r, bool is_answer, int6
 static void on_response(metrics *m, const record *r)
 {
     int64_t since = 0;
+    responses_set_final_reads_from(m->responses, m->clients_stopped_from);
     const bool is_answer = responses_on_record(m->responses, r, &since);
     if (m->warm_up > 0) {
         follow_answer_rate(m, r, is_answer, since);

@@ -13,7 +13,6 @@
 enum { EARLY_AWAITED = 1, EARLY_DELAYED = 2 }; /* bits */
 
 struct responses {
-    const world *world;
     const dasim_algorithm *algorithms[STACK_MAX]; /* NULL: its service has no answers */
     uint32_t *open_counts;                        /* by node */
     int64_t *early_until;    /* by node: the last answer to a request from the warm-up */
@@ -27,6 +26,7 @@ struct responses {
     const char *last_name;     /* of the last answer */
     uint64_t given[STACK_MAX]; /* see responses_has_given() */
     int64_t work_ends_at;
+    int64_t final_from; /* see responses_set_final_reads_from() */
     int64_t guessed_at; /* the last answer whose request is a guess; -1: none */
     pairing *pairing;
     old_answers old;
@@ -49,7 +49,6 @@ responses *responses_new(const world *w)
         x->early_until = g_new0(int64_t, config->nodes);
         x->early_awaited = g_new0(uint32_t, config->nodes);
         map_init(&x->early, sizeof(int64_t));
-        x->world = w;
         x->nodes = config->nodes;
         x->answering = config->answering;
         x->work_ends_at = INT64_MAX;
@@ -101,8 +100,7 @@ static bool on_answer(responses *x, const record *r, uint32_t op, int64_t *since
     x->open_counts[r->node]--;
     x->open_count--;
     const bool is_known = map_take(&x->unanswered, x->last_ended, since);
-    const int64_t final_from = world_clients_stopped_from(x->world);
-    const bool is_final_read = is_known && final_from > 0 && *since >= final_from;
+    const bool is_final_read = is_known && x->final_from > 0 && *since >= x->final_from;
     if (pair.is_guessed && (pair.has_rival || !is_final_read)) { /* that has no response time */
         x->guessed_at = r->at;
     }
@@ -234,6 +232,11 @@ uint64_t responses_early_waits(const responses *x, int64_t limit)
         count += (x->early_awaited[node] > 0 ? INT64_MAX : x->early_until[node]) > limit;
     }
     return count;
+}
+
+void responses_set_final_reads_from(responses *x, int64_t at)
+{
+    x->final_from = at;
 }
 
 void responses_end_work(responses *x, int64_t at)

@@ -47,6 +47,9 @@ bool responses_has_given(const responses *x, uint32_t component, uint32_t index)
 uint64_t responses_given_up(const responses *x);
 /* Since this time, has an answer ended a request only because it was the oldest of several? */
 bool responses_are_guessed(const responses *x, int64_t from);
+/* Requests from this time on (ns; 0: none) are final reads. They have no response time, so
+ * responses_are_guessed() ignores a guess among them. */
+void responses_set_final_reads_from(responses *x, int64_t at);
 /* Can an answer to a request from before a crash have ended a newer one? */
 bool responses_can_be_old(const responses *x);
 /* Later requests, such as final reads, do not count as unanswered. */
