@@ -48,8 +48,7 @@ typedef struct answers {
     waiting_requests deferred;
 } answers;
 
-/* STACK_MAX: there is none. */
-static uint32_t judged_component(const world_config *config)
+uint32_t every_request_answered_component(const world_config *config)
 {
     const uint32_t component = config->answering > 0
                                    ? config->answering - 1
@@ -62,7 +61,7 @@ static uint32_t judged_component(const world_config *config)
 
 static const char *missing(const world_config *config)
 {
-    return judged_component(config) < STACK_MAX
+    return every_request_answered_component(config) < STACK_MAX
                ? NULL
                : "the property needs an algorithm in `run` that declares `answers`";
 }
@@ -71,7 +70,7 @@ static void *make(const property *p, const world *w)
 {
     (void)p;
     answers *self = g_new0(answers, 1);
-    self->component = judged_component(world_config_of(w));
+    self->component = every_request_answered_component(world_config_of(w));
     self->algorithm = world_config_of(w)->stack[self->component].algorithm;
     self->nodes = world_nodes(w);
     while (self->algorithm->requests && self->algorithm->requests[self->kinds].name) {

@@ -210,5 +210,8 @@ uint32_t property_candidates(const world_config *config, const property *p);
 /* The component that a property with a service or with operations judges: its only candidate.
  * STACK_MAX: it has none, or several. */
 uint32_t property_component(const world_config *config, const property *p);
+/* The component that every_request_answered judges: that of request_clients, if the scenario has
+ * them, and else that of property_component(). STACK_MAX: there is none. */
+uint32_t every_request_answered_component(const world_config *config);
 
 #endif

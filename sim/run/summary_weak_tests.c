@@ -124,7 +124,10 @@ static bool holds_in(const run_result *r, const property *wanted)
 /* Does the property hold for an algorithm of the user? */
 static bool holds_for_user(const scenario *s, const run_result *r, const property *wanted)
 {
-    return holds_in(r, wanted) && s->stack[property_component(&s->world, wanted)].is_of_user;
+    const uint32_t component = wanted == &every_request_answered
+                                   ? every_request_answered_component(&s->world)
+                                   : property_component(&s->world, wanted);
+    return holds_in(r, wanted) && component < STACK_MAX && s->stack[component].is_of_user;
 }
 
 /* A user's lock could grant every request. That shows only if clients hold a resource for some
@@ -414,7 +417,7 @@ static void put_request_without_answer(page *p, const scenario *s, const run_res
         return;
     }
     const dasim_algorithm *a =
-        s->world.stack[property_component(&s->world, &every_request_answered)].algorithm;
+        s->world.stack[every_request_answered_component(&s->world)].algorithm;
     const dasim_message *request = a->requests, *indication = a->indications;
     while (request && request->name &&
            operation_answers(a, DASIM_OWN + (uint32_t)(request - a->requests)) > 0) {

@@ -231,6 +231,18 @@ Test (explain_answers, a_request_that_answers_does_not_name_gets_a_remark) {
     expect_words(FORGETFUL_STORE("GET = 'GOT', PUT = 'ACK'"), "unchecked_request", false);
 }
 
+Test (explain_answers, this_remark_is_about_the_service_of_the_clients_if_there_are_two) {
+    expect_words(
+        "local function store(name, ask, tell) return algorithm { name = name, provides = name,\n"
+        "  requests = { [ask] = { value = 0 }, [tell] = {} }, answers = { [ask] = ask .. '_OK' },\n"
+        "  indications = { [ask .. '_OK'] = { value = 0 }, [tell .. '_OK'] = {} },\n"
+        "  on_request = { [ask] = function(me, m) me:indicate(ask .. '_OK', m) end,\n"
+        "    [tell] = function() end } } {} end\n"
+        "return scenario { nodes = 1, run = { store('b', 'PING', 'TELL'),\n"
+        "  store('a', 'ECHO', 'PUT') }, workload = request_clients { requests = 1 } }",
+        "`answers` of a names no answer for it", true);
+}
+
 Test (explain_answers, final_reads_cancel_no_fault_that_can_violate_safety) {
     expect_words(GOSSIP("no_creation", "at('20s', crash(1, { lasts = '1s' }))"), "did not happen",
                  false);
