@@ -857,6 +857,7 @@ void search_run(world *w, uint32_t component, const search_options *o, search_re
         judge_leave_out_final(o->judge);
     }
     step_relay_free(x->relay);
+    world_remove_drivers(w); /* the caller keeps the world, and its driver is freed next */
     node_steps_free(x->steps.nodes);
     channels_free(x->steps.channels);
     found_states_clear(&x->found);

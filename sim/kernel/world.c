@@ -158,10 +158,16 @@ void world_free(world *w)
     for (uint32_t i = 0; i < w->body_classes; i++) {
         slab_clear(&w->long_bodies[i]);
     }
+    world_remove_drivers(w);
+    free(w);
+}
+
+void world_remove_drivers(world *w)
+{
     for (uint32_t i = 0; i < w->driver_count; i++) {
         free(w->driver_state[i]);
     }
-    free(w);
+    w->driver_count = 0;
 }
 
 /* --------------------------------------------------------------------- observers, drivers */

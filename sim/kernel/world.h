@@ -315,6 +315,9 @@ void world_begin_epilogue(world *w);
 bool world_is_in_epilogue(const world *w);
 /* Removes all observers. In the epilogue, world_observe() can add new ones. Not from on_record. */
 void world_remove_observers(world *w);
+/* Removes all drivers and frees their states, for a world that is kept longer than they are. It can
+ * still be read and checked, but must not run again. */
+void world_remove_drivers(world *w);
 
 /* Most pending events, and bytes of long messages among them. */
 void world_limit_pending(world *w, uint64_t events, uint64_t bytes);
