@@ -289,6 +289,20 @@ _Noreturn static void end_without_stack(const world *w)
     _Exit(EXIT_VIOLATED);
 }
 
+/* After a jump out of a signal handler, the address sanitizer would still guard the variables of
+ * the functions that were left, and report the next handler that uses their place. */
+static void clear_sanitizer_marks(const world *w)
+{
+#ifdef DASIM_INSTRUMENTED
+    __attribute__((weak)) void __asan_unpoison_memory_region(const volatile void *at, size_t size);
+    if (__asan_unpoison_memory_region) {
+        __asan_unpoison_memory_region((const void *)w->stack_end, stack_bytes());
+    }
+#else
+    (void)w;
+#endif
+}
+
 void module_abandon(module_error error, const char *text)
 {
     world *w = running;
@@ -297,6 +311,7 @@ void module_abandon(module_error error, const char *text)
         end_without_stack(w);
     }
     w->abandoned = note_failure(w, error, text, 0, NOBODY);
+    clear_sanitizer_marks(w);
     jump_back(&w->exit);
 }
 
