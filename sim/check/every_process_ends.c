@@ -23,6 +23,8 @@
  * itself recovers, and "inconclusive" for the fault kill(), which can stand for a recovery or a
  * failure.
  */
+#include "check/process_holders.h"
+#include "check/process_reduction.h"
 #include "check/process_words.h"
 #include "check/property.h"
 

@@ -1,17 +1,5 @@
-/*
- * Which processes can still continue? Private to sim/check, for every_process_ends.c.
- *
- * Idea: Holt reduces a graph of processes. A process that does not wait can continue. A process
- * that waits can continue if those who can end its wait can: the owner of a mutex, all owners of a
- * file lock, one of the processes that have the other end of a pipe, any process for a message or a
- * semaphore. When no more processes can be marked in this way, the others wait forever. A process
- * that reads a flag in an endless loop waits, too: for any process that can change the flag. A
- * process on a node that stays paused cannot continue.
- *
- * A process is without hope since the last moment that could have changed this: one of the
- * processes in question began to wait or ended, or a process closed the other end of a pipe. If a
- * component should have answered, the first fault that can have prevented this counts.
- */
+/* The processes at the end of a run, or before a crash or a kill, and which of them can end the
+ * wait of another. Private to sim/check, for every_process_ends.c. */
 #ifndef DASIM_CHECK_PROCESS_GRAPH_H
 #define DASIM_CHECK_PROCESS_GRAPH_H
 
@@ -49,6 +37,17 @@ typedef struct process {
     bool was_stuck_before_pause; /* so the pause of its node is not the reason */
     bool is_stuck, is_listed;
 } process;
+
+/* The state of the processes of a blocker_set. */
+typedef struct set_summary {
+    uint64_t pass;
+    bool some_continue, some_intervene, some_ended;
+    bool some_wait;         /* among the owners of a file: see has_stuck_lock() */
+    bool some_would_post;   /* and continue; only with `only_posters` */
+    moment_of_run hopeless; /* the latest */
+    uint64_t opener_pass;   /* in which the next field was computed */
+    bool has_stuck_opener;
+} set_summary;
 
 /* A kill, or a warning of a channel such as a full mailbox. Only a note shows these faults. */
 typedef struct noted_fault {
@@ -123,6 +122,13 @@ bool tries_again(const process *p);
 bool tries_resource_again(const process *p);
 
 process *process_at(const process_graph *g, guint i);
+/* These three return NULL if the process has ended. `index`: among the processes of its node. */
+process *process_with_number(const process_graph *g, uint32_t number);
+process *process_with_index(const process_graph *g, uint32_t node, uint32_t index);
+process *member_at(const process_graph *g, const blocker_set *set, guint i);
+
+/* Only these processes can end its system call. NULL: any can, or it waits for something else. */
+const blocker_set *known_blockers(const process *p);
 /* Process number `i` of those that are known to be able to end the wait; false: there are no more.
  * *out is NULL if it has ended. */
 bool nth_blocker(const process_graph *g, const process *p, guint i, process **out);
@@ -142,34 +148,7 @@ bool is_on_paused_node(const process_graph *g, const process *p);
 /* The process that has ended with what `p` waits for; NULL: there is none, or it is not known. */
 const process *ended_holder(const process_graph *g, const process *p);
 
-/* Any process can post a semaphore or signal a condition, so a server can wait there for a request.
- * These two functions find waits for which this is no good explanation. They need a reduction
- * without requests.
- *
- * Sets `is_in_cycle` of each process that is one of several in a cycle. Each waits for a lock that
- * the next one holds; a semaphore counts if it is used as a lock. `is_certain`: no other process
- * could post it. */
-void find_cycles_of_locks(process_graph *g, bool is_certain);
-/* It waits for such a lock, and the holder has ended, or waits for a semaphore, a condition or the
- * other end of a connection, or for a request although this process has already taken one. Waits
- * with timeouts count if they have filled the second half of the run. */
-bool waits_for_idle_holder(const process_graph *g, const process *p);
-/* It is a server that has waited for a lock during the second half of the run. The holder has kept
- * the lock all that time, has made steps, and has looked for no request. Instead, it can have
- * waited for children or at an unnamed pipe, while all processes that could end its wait did so. */
-bool waits_for_busy_holder(const process_graph *g, const process *p);
-/* It is a server that has waited for a lock or for room during the second half of the run, and the
- * processes that could end the wait only repeat the same steps. `all_repeat`: the result of the
- * second function, for a wait that any process could end. */
-bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat);
-bool all_repeat_or_need_room(const process_graph *g);
 /* The first holder of this lock; NULL: it has ended, or the process waits for something else. */
 process *holder_for(const process_graph *g, const process *p);
-
-/* Sets `continues` of all processes. `requests_come`: a process that serves and waits for a request
- * will receive one; with `only_users`, not through an object that no client uses. */
-void process_graph_reduce(process_graph *g, bool requests_come);
-/* Corrects `hopeless` of the processes that cannot continue. */
-void process_graph_date(process_graph *g);
 
 #endif

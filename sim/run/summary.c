@@ -748,7 +748,7 @@ static void put_remarks(page *p, const scenario *s, const run_result *r)
     put_unchecked_promises(p, s, r);
     put_no_property(p, s, r);
     put_unmeasured_elections(p, s);
-    put_assumptions(p, s, r);
+    put_causes(p, s, r);
 }
 
 /* Returns the new count. */

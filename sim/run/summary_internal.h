@@ -44,7 +44,7 @@ bool is_surprise(const run_verdict *v);
 
 /* What algorithms assume, and faults or links can have broken, if a promise is violated or a
  * module has failed. */
-void put_assumptions(page *p, const scenario *s, const run_result *r);
+void put_causes(page *p, const scenario *s, const run_result *r);
 /* If a module has failed: what the run has done that the module need not survive. NULL: nothing. To
  * be freed. */
 char *likely_cause(const scenario *s, const run_result *r);
