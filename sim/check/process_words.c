@@ -93,9 +93,9 @@ static void append_taker(const process_graph *g, GString *text, const process *p
         append_name(g, text, taker);
         g_string_append(text, " has taken");
     } else {
-        g_string_append(text,
-                        taker ? ", which has had no post since its own last wait"
-                              : ", which has had no post since a wait of a process that has ended");
+        g_string_append(text, taker
+                                  ? ", which has had no post since this process took its last unit"
+                                  : ", whose last unit was taken by a process that has ended");
     }
     const process *ended = ended_holder(g, p);
     if (ended) {

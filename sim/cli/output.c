@@ -370,6 +370,9 @@ int output_open_as(output *o, const char *name, output_kind kind)
         if (code == EACCES && g_file_test(name, G_FILE_TEST_IS_SYMLINK)) {
             complain("%s: cannot be written: this link leads out of the folder of the outputs",
                      name);
+        } else if (code == EEXIST && o->unfinished) {
+            complain("%s: cannot be written: %s has the name of its temporary file", name,
+                     o->unfinished);
         } else {
             complain_unwritable(name, code);
         }

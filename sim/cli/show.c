@@ -80,7 +80,9 @@ typedef struct lock_reader {
 
 static void on_local_lock(void *self, const interval *ended, const char *name)
 {
-    why_local_lock(self, ended, name);
+    char *visible = visible_text(name);
+    why_local_lock(self, ended, visible);
+    g_free(visible);
 }
 
 static void read_locks(void *self, const world *w, const record *r)
@@ -114,12 +116,29 @@ static int read_all_locks(native_trace *t, const char *file, world *w, why *y)
     return status;
 }
 
+/* Line by line, because a line end in the name of a process must not begin a line. */
+static void show_waits(const why *y, const export_end *end, FILE *out)
+{
+    GString *text = g_string_new(NULL);
+    why_append_waits(y, text);
+    char **lines = g_strsplit(text->str, "\n", -1);
+    g_string_truncate(text, 0);
+    for (char **line = lines; *line; line++) {
+        char *named = export_name_processes(*line, end->names, end->name_count, UINT64_MAX);
+        g_string_append_c(text, '\n');
+        append_visible(text, named);
+        g_free(named);
+    }
+    fputs(text->str, out);
+    g_strfreev(lines);
+    g_string_free(text, TRUE);
+}
+
 /* The records of the chain, and then the locks. */
 static int show_chain(native_trace *t, const char *file, const world *w, const why *y, writing *out)
 {
     uint64_t earlier;
     GArray *chain = why_chain(y, &earlier);
-    GString *waits = g_string_new("\n");
     bool is_valid = earlier == 0 || chain->len == WHY_CHAIN_MAX;
     writing_begin(out, w, *native_about(t));
     if (earlier > 0 && is_valid) {
@@ -140,14 +159,7 @@ static int show_chain(native_trace *t, const char *file, const world *w, const w
         fprintf(out->out.file, "the options leave out %u of the %u record%s of this chain\n",
                 hidden, chain->len, plural_s(chain->len));
     }
-    why_append_waits(y, waits);
-    const export_end *end = native_end(t);
-    char *named = export_name_processes(waits->str, end->names, end->name_count, UINT64_MAX);
-    g_string_truncate(waits, 0);
-    append_visible_lines(waits, named, strlen(named));
-    fputs(waits->len > 1 ? waits->str : "", out->out.file);
-    g_free(named);
-    g_string_free(waits, TRUE);
+    show_waits(y, native_end(t), out->out.file);
     g_array_free(chain, TRUE);
     if (!is_valid) {
         complain("%s: record %" G_GUINT64_FORMAT " is invalid", file, earlier);

@@ -444,14 +444,20 @@ static ALWAYS_INLINE bool is_usual_message(const world *w, uint32_t type, const 
     return padding_used(form, body, size) == NO_PADDING;
 }
 
+/* `what`: "it sent a message to" */
+__attribute__((cold)) static bool misuse_node(dasim_node *self, const char *what, uint32_t node)
+{
+    return misuse(self, "%s %s, but the nodes are 0 to %" PRIu32 "%s", what,
+                  node == DASIM_NO_NODE ? "DASIM_NO_NODE or -1" : node_words(node).text,
+                  handler_of(self)->world->node_count - 1, pattern_reason(node));
+}
+
 static NOINLINE void send_with_checks(dasim_node *self, uint32_t to, uint32_t type,
                                       const void *body, size_t size)
 {
     handler *h = enter(self);
     if (UNLIKELY(to >= h->world->node_count)) {
-        misuse(self, "it sent a message to %s, but the nodes are 0 to %" PRIu32 "%s",
-               to == DASIM_NO_NODE ? "DASIM_NO_NODE or -1" : node_words(to).text,
-               h->world->node_count - 1, pattern_reason(to));
+        misuse_node(self, "it sent a message to", to);
     } else if (LIKELY(can_send(self, to, type, body, size))) {
         h->in_module = false;
         if (LIKELY(may_send(h))) {
@@ -505,9 +511,7 @@ static const uint32_t *api_neighbours(dasim_node *self, uint32_t *count)
 
 static bool is_node(dasim_node *self, uint32_t node)
 {
-    uint32_t count = handler_of(self)->world->node_count;
-    return LIKELY(node < count) || misuse(self, "it used %s, but the nodes are 0 to %" PRIu32 "%s",
-                                          node_words(node).text, count - 1, pattern_reason(node));
+    return LIKELY(node < handler_of(self)->world->node_count) || misuse_node(self, "it used", node);
 }
 
 static uint32_t api_next_hop(dasim_node *self, uint32_t to)

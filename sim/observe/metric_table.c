@@ -252,7 +252,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_lost},
     {"messages_lost_by_chance", "messages lost by chance",
      "the part of `messages_lost` that `loss`, `burst` or `corrupt` of a link has caused, or a "
-     "`drop` with a `probability`",
+     "`drop` with a `probability` below 100 %",
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_lost_by_chance},
     {"messages_lost_in_queues", "messages lost in queues",
      "the part of `messages_lost` that found the `queue` of a link full", COUNT, LESS,

@@ -171,8 +171,8 @@ void summary_append_verdicts(const GArray *verdicts, run_status status, const ch
 
 static void put_verdicts(page *p, const scenario *s, const run_result *r)
 {
-    char *cause = r->explanation ? likely_cause(s, r) : NULL;
-    char *words = cause ? g_strdup_printf("%s%s Likely cause: %s.", r->explanation,
+    char *cause = r->explanation ? cause_of_failure(s, r) : NULL;
+    char *words = cause ? g_strdup_printf("%s%s %s", r->explanation,
                                           g_str_has_suffix(r->explanation, "?") ? "" : ".", cause)
                         : g_strdup(r->explanation);
     put_verdict_table(p, r->verdicts, r->status, words);

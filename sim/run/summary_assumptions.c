@@ -268,26 +268,33 @@ static bool has_relevant_breach(const scenario *s, const run_result *r, uint32_t
     return has;
 }
 
-char *likely_cause(const scenario *s, const run_result *r)
+/* A module rarely asserts something that is false without faults. But a wrong call or a crash is
+ * often a plain mistake, unless its node has received the damaged message. */
+char *cause_of_failure(const scenario *s, const run_result *r)
 {
     const record *m = world_last_damaged(r->world);
     if (!has_failed(r)) {
         return NULL;
     }
+    const module_failure *failure = world_failure(r->world);
+    const bool is_assertion = failure->error == MODULE_CHECK;
     if (m->number > 0) {
-        return g_strdup_printf("%s from node %" PRIu32 " to node %" PRIu32
-                               " was %s (record %" PRIu64 ")",
+        return g_strdup_printf("%s cause: %s from node %" PRIu32 " to node %" PRIu32
+                               " was %s (record %" PRIu64 ").",
+                               is_assertion || m->node == failure->node ? "Likely" : "Possible",
                                record_type_name(r->world, m), m->peer, m->node,
                                m->reason == REASON_CORRUPT ? "corrupted" : "changed by a fault",
                                m->number);
     }
     /* The assumptions of other components are listed, too, but need not be the cause. */
-    uint32_t failed = world_failure(r->world)->component;
-    if (has_relevant_breach(s, r, failed)) {
-        return g_strdup_printf("the run has broken an assumption of %s, see below",
-                               s->world.stack[failed].algorithm->name);
+    if (!has_relevant_breach(s, r, failure->component)) {
+        return NULL;
     }
-    return NULL;
+    return g_strdup_printf(
+        is_assertion ? "Likely cause: the run has broken an assumption of %s, see below."
+                     : "The run has also broken an assumption of %s, see below; that need not be "
+                       "the cause.",
+        s->world.stack[failure->component].algorithm->name);
 }
 
 /* Timeouts that are off by default are there to survive some losses and crashes, and so is a

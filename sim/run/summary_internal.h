@@ -45,9 +45,9 @@ bool is_surprise(const run_verdict *v);
 /* What algorithms assume, and faults or links can have broken, if a promise is violated or a
  * module has failed. */
 void put_causes(page *p, const scenario *s, const run_result *r);
-/* If a module has failed: what the run has done that the module need not survive. NULL: nothing. To
- * be freed. */
-char *likely_cause(const scenario *s, const run_result *r);
+/* If a module has failed: a sentence about what the run has done that the module need not survive.
+ * NULL: nothing. To be freed. */
+char *cause_of_failure(const scenario *s, const run_result *r);
 
 /* Does the component start elections after a timeout, although no property checks its leader? */
 bool elects_by_itself(const world *w, uint32_t component);

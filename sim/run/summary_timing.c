@@ -776,7 +776,8 @@ static void append_overdue(GString *text, const timing *t, const run_result *r, 
     }
 }
 
-char *timing_words(uint32_t component, const run_result *r, moment_of_run until, int64_t usual)
+static char *words_of_own_timing(uint32_t component, const run_result *r, moment_of_run until,
+                                 int64_t usual)
 {
     timing t = timing_of(component, r, until.at);
     t.usual = usual;
@@ -824,6 +825,30 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until,
         append_overdue(text, &t, r, &overdue, until.at);
     }
     return g_string_free(text, text->len == 0);
+}
+
+static bool measures_time(const world *w, uint32_t component)
+{
+    const component_config *c = &world_config_of(w)->stack[component];
+    return (c->algorithm->timers && c->algorithm->timers[0]) || component_timeout(c) > 0 ||
+           world_has_read_clock(w, component);
+}
+
+/* The timeouts of a component that measures no time are those of the components below it, such as a
+ * failure detector. If these measure none either, its clients can do so. */
+char *timing_words(uint32_t component, const run_result *r, moment_of_run until, int64_t usual)
+{
+    const uint32_t below =
+        measures_time(r->world, component) ? 0 : world_below(r->world, component);
+    bool relies_on_below = false;
+    char *words = NULL;
+    for (uint32_t i = component; i-- > 0 && words == NULL;) {
+        if ((below >> i & 1) && measures_time(r->world, i)) {
+            relies_on_below = true;
+            words = words_of_own_timing(i, r, until, usual);
+        }
+    }
+    return relies_on_below ? words : words_of_own_timing(component, r, until, usual);
 }
 
 char *drift_words(uint32_t component, const run_result *r, moment_of_run until)

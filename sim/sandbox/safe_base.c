@@ -218,13 +218,21 @@ static const absent ABSENT[] = {{"load", "a scenario is one file of Lua source"}
                                 {"setfenv", "it is not in Lua 5.4"},
                                 {"getfenv", "it is not in Lua 5.4"}};
 
+const char *sandbox_why_absent(const char *name)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(ABSENT); i++)
+        if (strcmp(name, ABSENT[i].name) == 0)
+            return ABSENT[i].why;
+    return NULL;
+}
+
 /* __index of the globals: explains why a function of standard Lua is missing. */
 static int global_is_absent(lua_State *lua)
 {
     const char *name = lua_type(lua, 2) == LUA_TSTRING ? lua_tostring(lua, 2) : "";
-    for (size_t i = 0; i < G_N_ELEMENTS(ABSENT); i++)
-        if (strcmp(name, ABSENT[i].name) == 0)
-            return luaL_error(lua, "%s is not available: %s", name, ABSENT[i].why);
+    const char *why = sandbox_why_absent(name);
+    if (why)
+        return luaL_error(lua, "%s is not available: %s", name, why);
     lua_pushnil(lua);
     return 1;
 }

@@ -163,6 +163,9 @@ bool sandbox_result_is_used(lua_State *lua);
 
 /* ------------------------------------------------------------------------------------- other */
 
+/* Why sandboxes lack this global of standard Lua, such as `io`. NULL: it is no such name. */
+const char *sandbox_why_absent(const char *name);
+
 /* In all sandboxes, print() writes this label in place of its file and line. With "" it writes
  * nothing at all; NULL ends both. The label is not copied. */
 void sandbox_label_prints(const char *label);

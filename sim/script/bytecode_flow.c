@@ -659,23 +659,35 @@ bool flow_ignores_entry(const body *b, size_t test)
     return ignores;
 }
 
+/* Does `write` store under the kind of key that `read` uses? A constant key must be the same. */
+static bool stores_same_key(decoded read, decoded write)
+{
+    return read.operation == OP_GETTABLE ? write.operation == OP_SETTABLE
+           : read.operation == OP_GETI   ? write.operation == OP_SETI && write.b == read.c
+                                         : read.operation == OP_GETFIELD &&
+                                             write.operation == OP_SETFIELD && write.b == read.c;
+}
+
 bool flow_fills_entry(const body *b, size_t test)
 {
     const decoded i = decode(b, test), read = decode(b, test - 1);
     const size_t end = flow_jump_target(b, test + 1);
     if (i.k != (i.operation == OP_TEST) || end <= test + 2 || read.a != i.a ||
-        read.operation != OP_GETTABLE || flow_local(b, i.a, test)) {
+        flow_local(b, i.a, test)) {
         return false;
     }
     const bool is_operand = i.operation == OP_TEST && skips_operand(b, test);
     for (size_t n = end + is_operand; n < b->count; n++) { /* flow_purpose() has charged for it */
-        if (decode(b, n).operation == OP_SETTABLE) {
+        if (stores_same_key(read, decode(b, n))) {
             return false; /* other code can store the value */
         }
     }
     if (is_operand) {
-        return decode(b, end).operation == OP_SETTABLE && decode(b, end).c == i.a &&
+        return stores_same_key(read, decode(b, end)) && decode(b, end).c == i.a &&
                decode(b, end - 1).operation == OP_GETFIELD;
+    }
+    if (read.operation != OP_GETTABLE) {
+        return false;
     }
     bool stores_value = false;
     uint32_t stores = 0;

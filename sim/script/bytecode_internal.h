@@ -134,7 +134,8 @@ bool flow_ignores_table(const body *b, size_t n, uint32_t value);
 bool flow_keeps_result(const body *b, size_t test);
 /* Is it `if t[i] then ... end`, with a block that cannot need this entry? */
 bool flow_ignores_entry(const body *b, size_t test);
-/* Is it `if not t[i] then t[i] = x end` or `t[i] = t[i] or x`, where x is not just a default? */
+/* Is it `if not t[i] then t[i] = x end` or `t[i] = t[i] or x`, where x is not just a default?
+ * The second form can also have a constant key: `t.first = t.first or x`. */
 bool flow_fills_entry(const body *b, size_t test);
 /* Instruction `test` uses a value as a condition, or compares it with nil. */
 test_purpose flow_purpose(const body *b, size_t test);

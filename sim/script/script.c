@@ -479,6 +479,7 @@ bool scenario_reserves(const char *word)
     scenario *s = scenario_new("");
     char *text = g_strdup_printf("local %s", word);
     bool is_free = sandbox_load(s->script->box, "", text, strlen(text), NULL) &&
+                   sandbox_why_absent(word) == NULL &&
                    !g_strv_contains((const char *const *)s->script->names->pdata, word);
     g_free(text);
     scenario_free(s);

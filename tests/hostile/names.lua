@@ -31,5 +31,5 @@ return scenario {
     end),
   },
   faults = all and { at("500ms", kill("c" .. name)) } or nil,
-  reach = all and { [text:match("<img.*%(b%)") or text] = function() return true end } or nil,
+  reach = all and { [text:match("<img.*%(b%)") or text:match("%a+")] = function() return true end } or nil,
 }

@@ -219,3 +219,19 @@ Test (explain_suspicions, a_detector_that_suspects_its_own_node_lacks_no_link) {
                  "me:indicate('SUSPECT', { peer = me.id }) end } {} }",
                  "so it suspects its own node", true);
 }
+
+/* Each node decides its own value. */
+#define WRONG_ABOVE_DETECTOR(faults)                                                               \
+    "return scenario { nodes = 2, duration = '1s', links = { latency = '20ms' }, run = algorithm " \
+    "{ name = 'a', provides = 'consensus', uses = { 'failure_detector' }, promises = { "           \
+    "'agreement' }, assumes = { 'timely' }, requests = { PROPOSE = {} }, indications = { DECIDE "  \
+    "= { value = 0 } }, on_request = { PROPOSE = function(me) me:indicate('DECIDE', { value = "    \
+    "me.id }) end }, on_indication = { SUSPECT = function() end, RESTORE = function() end } "      \
+    "} { failure_detector = failure_detector.heartbeat {} }, faults = { "                          \
+    "at('900ms', request(0, 'PROPOSE'), request(1, 'PROPOSE')), " faults " } }"
+
+Test (explain_suspicions, an_algorithm_without_timers_has_the_timeouts_of_its_detector) {
+    expect_words(WRONG_ABOVE_DETECTOR(""), "a assumes that", false);
+    expect_words(WRONG_ABOVE_DETECTOR("at('100ms', pause(0, { lasts = '300ms' }))"),
+                 "a assumes that", true);
+}

@@ -397,7 +397,7 @@ Test (servers, a_semaphore_that_starts_at_zero_can_be_a_lock) {
     expect_verdict("",
                    ON(0, FROM_ZERO "p:post(a) p:wait(a)")
                        LATER(FROM_ZERO "p:sleep('20ms') p:wait(a)"),
-                   VERDICT_INCONCLUSIVE, "no post since a wait of a process that has ended");
+                   VERDICT_INCONCLUSIVE, "last unit was taken by a process that has ended");
 }
 
 Test (servers, a_violation_names_the_ended_process_that_keeps_a_server_waiting) {
@@ -405,7 +405,7 @@ Test (servers, a_violation_names_the_ended_process_that_keeps_a_server_waiting) 
                    ON(0, "p:wait(p:semaphore('m', 1))")
                        ON(0, "p:serve() p:sleep('1ms') p:wait(p:semaphore('m', 1))" POSTS) WAITS,
                    VERDICT_VIOLATED,
-                   "in p:wait(semaphore m), which has had no post since a wait of a process that "
+                   "in p:wait(semaphore m), whose last unit was taken by a process that "
                    "has ended (p1)");
 }
 
