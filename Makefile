@@ -169,7 +169,7 @@ STAMP := $(BUILD_DIR)/flags
 include sim/live/live.mk
 
 # ------------------------------------------------------------------------------------- goals
-.PHONY: all live lecture demo certificates figures test test-browser contact-sheets lint format bench mpi soak fuzz coverage install uninstall clean help FORCE
+.PHONY: all live lecture demo certificates figures test test-sanitized test-browser contact-sheets lint format bench mpi soak fuzz coverage install uninstall clean help FORCE
 all: $(PROGRAM) $(MODULES) $(MODULE_ARCHIVE) $(FOREIGN_ARCHIVE) $(FOREIGN_LAST) $(ARCHIVE) \
      $(BUILD_DIR)/dasim.pc $(BUILD_DIR)/dasim-foreign.pc ## build the simulator and its algorithms
 
@@ -256,6 +256,10 @@ soak: all $(MPI_TESTED) $(SOAK) $(UNIT_SOAKED) ## long random tests: 100,000 run
 	    SEEDS=50 tests/wild/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SRC='$(CURDIR)' ALL_CASES=1 tests/determinism/run
+	+$(Q)$(MAKE) test-sanitized
+
+test-sanitized: ## run all suites with the address and undefined-behaviour sanitizers (about an hour)
+	+$(Q)$(MAKE) test BUILD_DIR='$(BUILD_DIR)/sanitized' SANITIZE=address,undefined
 
 # The programs that read the inputs have sanitizers; the one that makes the corpus has none.
 FUZZ_COMPILERS := gcc clang
