@@ -479,7 +479,8 @@ function driftsOf(run, node) {
     const changes = events.filter((event) => run.kind[event] === KIND.CLOCK), until = changes[0] ?? events.at(-1);
     if (run.skew && run.at[until] > run.at[first]) {
         const gain = run.skew[until] - run.skew[first] - (changes.length > 0 ? clockStep(run, until) : 0);
-        drifts.push({ rate: 1e9 * gain / (run.at[until] - run.at[first]), at: run.at[first], records: [], end: -1, first });
+        const at = run.kind[first] === KIND.BOOT ? run.at[first] : 0; /* a page of a part can lack the start */
+        drifts.push({ rate: 1e9 * gain / (run.at[until] - run.at[first]), at, records: [], end: -1, first });
     }
     for (const i of changes) {
         const rate = clockRate(run, i), last = drifts.at(-1);

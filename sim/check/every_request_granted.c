@@ -39,8 +39,9 @@ typedef struct granting {
     setbacks *setbacks;
     waiting_requests deferred;
     wait_graph *graph;
-    map paused; /* node -> moment_of_run */
-    map ended;  /* client of `graph`, a process that has ended -> moment_of_run */
+    ended_cycle crashed_cycle; /* the last one that a crash has ended */
+    map paused;                /* node -> moment_of_run */
+    map ended;                 /* client of `graph`, a process that has ended -> moment_of_run */
     bool has_served;
     pace pace;
 } granting;
@@ -131,6 +132,10 @@ static void on_step(granting *self, const record *r)
     if (r->kind != RECORD_REQUEST && r->kind != RECORD_INDICATION) {
         on_stop(self, r);
         on_client(self, r);
+    }
+    if (r->kind == RECORD_CRASH) {
+        const ended_cycle cycle = wait_graph_ended_cycle(self->graph, r);
+        self->crashed_cycle = cycle.end.record > 0 ? cycle : self->crashed_cycle;
     }
     waiting_requests_record(&self->deferred, r);
     wait_graph_record(self->graph, r);
@@ -378,6 +383,11 @@ static void find_beginning(const granting *self, const world *w, request *oldest
                              end.crash,
                              .unreleased = end.unreleased,
                              .release = end.at.record};
+        wait.has_earlier_cause = end.crash > 0 && end.crash == self->crashed_cycle.end.record;
+        if (wait.has_earlier_cause) {
+            g_string_append(text, "; ");
+            ended_cycle_append(&self->crashed_cycle, text);
+        }
         since = setbacks_find(self->setbacks, w, &wait, why);
         if (reason.text) {
             g_string_append_printf(why, "%s, but the lock has granted it to others since then; ",

@@ -165,10 +165,8 @@ static void keep_note(noted_fault *kept, const record *r, size_t size)
 
 static void read_note(process_graph *g, const world *w, const record *r)
 {
-    const size_t suffix = strlen(KILL_NOTE);
-    if (r->type != NOBODY && r->size > suffix &&
-        memcmp((const char *)r->body + r->size - suffix, KILL_NOTE, suffix) == 0) {
-        keep_note(&g->kill, r, r->size - suffix);
+    if (notes_is_kill(r)) {
+        keep_note(&g->kill, r, r->size - strlen(KILL_NOTE));
     } else if (notes_is_warning(w, r) && g->warnings[r->node].text == NULL) {
         const char *text = r->body, *advice = memchr(text, ';', r->size);
         keep_note(&g->warnings[r->node], r, advice ? (size_t)(advice - text) : r->size);

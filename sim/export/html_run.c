@@ -11,6 +11,7 @@
 #include "base/map.h"
 #include "observe/changes.h"
 #include "observe/names.h"
+#include "observe/notes.h"
 #include "plugin/plugin.h"
 
 #include <inttypes.h>
@@ -338,7 +339,8 @@ html_run *html_run_new(const world *w, const export_about *about)
 static bool is_fault(const record *r)
 {
     return r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE || r->kind == RECORD_RESUME ||
-           r->kind == RECORD_LINKS || (r->kind == RECORD_BOOT && r->at > 0);
+           r->kind == RECORD_LINKS || r->kind == RECORD_CLOCK || r->kind == RECORD_SLOW ||
+           (r->kind == RECORD_BOOT && r->at > 0) || notes_is_about_disk(r) || notes_is_kill(r);
 }
 
 void html_run_record(html_run *h, const world *w, const record *r, bool selected)

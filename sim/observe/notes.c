@@ -22,6 +22,13 @@ bool notes_is_about_disk(const record *r)
            memcmp(r->body, DISK_NOTE, length) == 0;
 }
 
+bool notes_is_kill(const record *r)
+{
+    const size_t length = strlen(KILL_NOTE);
+    return r->kind == RECORD_NOTE && r->type != NOBODY && r->size > length &&
+           memcmp((const char *)r->body + r->size - length, KILL_NOTE, length) == 0;
+}
+
 bool notes_is_warning(const world *w, const record *r)
 {
     if (r->type != NOBODY || notes_is_about_disk(r)) {

@@ -202,7 +202,8 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
     case EFFECT_NO_SYNC:
         g_string_append(
             text, missed->action->kind == ACTION_DISK
-                      ? ": no algorithm with stable storage has called me:sync() or dasim_sync()"
+                      ? ": it hit no write, because no algorithm with stable storage has called "
+                        "me:sync() or dasim_sync()"
                       : " completely: the crash lost no writes, because no me:sync() or "
                         "dasim_sync() had succeeded before it");
         break;

@@ -80,6 +80,9 @@ static void put_failed_elections(page *p, const scenario *s, const run_result *r
     } else {
         g_string_append(text, "since the start");
     }
+    if (r->metrics && r->metrics->lost_by[REASON_DROPPED] > 0) {
+        g_string_append(text, "; but drop() has removed messages");
+    }
     if (!elects_by_itself(r->world, component)) {
         g_string_append(text, "; it has no timeout that starts an election");
     }

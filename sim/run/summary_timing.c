@@ -160,7 +160,8 @@ typedef struct wrong_clock {
     bool is_unlikely; /* it is slow, but lengthens neither a lease nor an interval */
     bool fits_lease;  /* it is slow at the first of two holders, or fast at their coordinator */
     bool is_estimate; /* the rate has changed, and the start of the timeout is not known */
-    int64_t length;   /* of one timeout, in simulated time */
+    int64_t timeout;  /* that the clock has changed, in local time */
+    int64_t length;   /* the same in simulated time */
     int64_t error;    /* by which the timeout was too short or too long */
 } wrong_clock;
 
@@ -188,6 +189,7 @@ static bool measure(const timing *t, const clock_history *h, int64_t at, wrong_c
     const __int128 billion = 1000000000, rate = billion + clock_history_drift(h, c->node, at);
     const __int128 passed = at - start,
                    length = clock_history_length(h, c->node, start, t->timeout, MAX(at, t->until));
+    c->timeout = t->timeout;
     c->length = (int64_t)length;
     const int64_t earliest = clock_history_start(h, c->node, at, t->timeout);
     const __int128 longer = at - earliest,
@@ -343,7 +345,7 @@ static bool fits_lease(const timing *t, const run_result *r, moment_of_run until
 {
     const uint32_t holder = t->drift >= 0 ? first_holder(r, until) : NOBODY;
     return holder != NOBODY &&
-           (c->length > t->timeout
+           (c->length > c->timeout
                 ? c->node == holder
                 : world_plays_role(r->world, c->node, t->component, "coordinator", 0));
 }
@@ -367,13 +369,18 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
             !(can_hold_too_long || clock_matters(t, r->breaches, nodes[i], 0))) {
             continue;
         }
+        timing of_node = *t; /* of several timeouts, only the lease ends a hold */
+        if (can_hold_too_long && duration_named(t->config, "lease") > 0) {
+            of_node.timeout = duration_named(t->config, "lease");
+        }
         wrong_clock c = {.node = nodes[i]};
         c.fits_suspicion = fits_suspicion(t, r->breaches, until, &c) ||
                            adds_to_latest_losses(t, r->breaches, suspicions, &c);
         if (c.fits_suspicion ||
             (breaches_was_involved(r->breaches, r->world, c.node, until.record) &&
-             can_be_wrong(t, h, c.node) && find_wrong_timeout(t, r->breaches, until, &c))) {
-            c.is_unlikely = c.length > t->timeout && t->drift < 0 && t->interval == 0;
+             can_be_wrong(&of_node, h, c.node) &&
+             find_wrong_timeout(&of_node, r->breaches, until, &c))) {
+            c.is_unlikely = c.length > c.timeout && t->drift < 0 && t->interval == 0;
             c.fits_lease = fits_lease(t, r, until, &c);
             g_array_append_val(all, c);
         }
@@ -438,7 +445,7 @@ static void append_timeout(GString *text, const timing *t, int64_t other)
 /* Returns true if the words name the slowest message. */
 static bool append_clock(GString *text, const timing *t, const wrong_clock *c)
 {
-    const bool is_fast = c->length < t->timeout;
+    const bool is_fast = c->length < c->timeout;
     if (!is_fast && t->interval > 0) {
         const int64_t interval = interval_of(t, c);
         g_string_append_printf(text,
@@ -450,7 +457,8 @@ static bool append_clock(GString *text, const timing *t, const wrong_clock *c)
     if (t->interval > 0) {
         g_string_append_printf(text, "the interval is %s, ", duration_format(t->interval).text);
     }
-    if (is_fast && !t->has_overdue) {
+    const bool names_slowest = is_fast && !t->has_overdue && t->slowest > 0; /* 0: none arrived */
+    if (names_slowest) {
         g_string_append_printf(text, "%sthe slowest message took %s, and ", t->period,
                                duration_format(t->slowest).text);
     }
@@ -458,10 +466,10 @@ static bool append_clock(GString *text, const timing *t, const wrong_clock *c)
                            is_fast ? "fast" : "slow", c->node, is_fast ? "shortens" : "lengthens",
                            t->has_only_timers ? "its timers: each"
                                               : "a timeout of", /* of any node */
-                           duration_format_beside(t->timeout, c->length).text,
+                           duration_format_beside(c->timeout, c->length).text,
                            c->is_estimate ? "about " : "",
-                           duration_format_beside(c->length, t->timeout).text);
-    return is_fast && !t->has_overdue;
+                           duration_format_beside(c->length, c->timeout).text);
+    return names_slowest;
 }
 
 static void append_fault(GString *text, const timing_fault *f)
@@ -545,7 +553,7 @@ static void append_offsets(GString *text, const timing *t, const run_result *r, 
 static bool is_harmless_pause(const timing *t, const timing_fault *f, const breaches *b,
                               moment_of_run until)
 {
-    return f->kind == TIMING_PAUSE && f->end.record > 0 && f->end.record < until.record &&
+    return f->kind == TIMING_PAUSE && f->end.record > 0 && f->end.record <= until.record &&
            !breaches_overlaps_timeout(b, t->component, f->since.at, f->end, until.record);
 }
 
@@ -776,6 +784,16 @@ static void append_overdue(GString *text, const timing *t, const run_result *r, 
     }
 }
 
+/* Faults can have delayed even the fastest message, so the latency of `links` must do so, too. */
+static bool links_use_up_timeout(const timing *t, const run_result *r)
+{
+    const link_quality *usual = &world_config_of(r->world)->network.usual;
+    const int64_t latency =
+        duration_after(distribution_sample(&usual->delay, 0), distribution_sample(&usual->base, 0));
+    const int64_t least = MIN(latency, t->fastest);
+    return t->timeout > 0 && least >= t->timeout - least;
+}
+
 static char *words_of_own_timing(uint32_t component, const run_result *r, moment_of_run until,
                                  int64_t usual)
 {
@@ -814,7 +832,7 @@ static char *words_of_own_timing(uint32_t component, const run_result *r, moment
     append_clocks(text, &of_clocks, clocks, AFTER_MESSAGES, &found);
     g_array_free(clocks, TRUE);
     g_string_append(text, found.count > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
-    if (found.count > 0 && t.timeout > 0 && t.interval == 0 && t.fastest >= t.timeout - t.fastest) {
+    if (found.count > 0 && t.interval == 0 && links_use_up_timeout(&t, r)) {
         g_string_append_printf(text,
                                "; but even the fastest message took %s, so a message and its "
                                "answer use up a timeout without any fault",

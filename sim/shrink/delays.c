@@ -89,15 +89,17 @@ static void round_latency(search *s, int64_t usual, int64_t max)
     }
 }
 
-/* Runs the best candidate again. */
+/* Runs the best candidate again. If a fault has slowed all messages, it must not disappear into
+ * `links`: the result would fail only on a network that the user does not have. */
 static int64_t find_delays(search *s, GArray *rules)
 {
+    const int64_t max = delay_faults_in(&s->best) > 0 ? search_latency_max(s, &s->best) : INT64_MAX;
     witness *seen = witness_new();
     run_observer watches = witness_observer(seen);
     run_options options = {.observers = &watches, .observer_count = 1};
     char *text = candidate_text(&s->best);
     s->trial.seed = s->best.seed;
-    int64_t usual = trial_fails(&s->trial, text, &options) ? witness_delays(seen, rules) : -1;
+    int64_t usual = trial_fails(&s->trial, text, &options) ? witness_delays(seen, max, rules) : -1;
     g_free(text);
     witness_free(seen);
     return usual;

@@ -104,9 +104,9 @@ void witness_misfortunes(const witness *w, GArray *rules)
     }
 }
 
-int64_t witness_delays(const witness *w, GArray *rules)
+int64_t witness_delays(const witness *w, int64_t max, GArray *rules)
 {
-    int64_t shortest = INT64_MAX;
+    int64_t shortest = max;
     for (guint i = 0; i < w->messages->len; i++) {
         const sent_message *m = &g_array_index(w->messages, sent_message, i);
         shortest = m->delay >= 0 ? MIN(shortest, m->delay) : shortest;

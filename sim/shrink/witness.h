@@ -24,7 +24,8 @@ typedef struct witnessed_rule {
  * GArray of witnessed_rule. */
 void witness_misfortunes(const witness *w, GArray *rules);
 
-/* The shortest delay of a message, and a rule for each one that took longer. */
-int64_t witness_delays(const witness *w, GArray *rules);
+/* Returns the shortest delay of a message, but at most `max`, and appends a rule for each message
+ * that took longer. */
+int64_t witness_delays(const witness *w, int64_t max, GArray *rules);
 
 #endif

@@ -125,5 +125,18 @@ async function gapsAreMarked(browser, name) {
     await whole.close();
 }
 
-module.exports = { gapsAreMarked, emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead,
+async function partKeepsClocks(browser, name) {
+    const file = path.join(work, `part-${browser.name}.lua`), lock = 'mutex.coordinator { lease = "40ms", request_timeout = "15ms" }';
+    for (const [keys, since] of [['faults = { cuts, at("2ms", set_drift(1, "-50%")) }', 'since 2.00 ms'], ['faults = { cuts, at(0, set_drift(1, "-50%")) }', 'since the start']]) {
+        fs.writeFileSync(file, `local cuts = at("20ms", cut(0, 1, { both = true, lasts = "60ms" }))
+            return scenario { nodes = 3, run = ${lock}, duration = "90ms", ${keys},
+                workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "90ms", entries = 1 } }`);
+        const page = await open(browser, writePage(file, `${file}.html`, '--from', '22ms'));
+        const text = await page.evaluate('document.body.textContent');
+        claim(text.includes(`the clock of node 1 has run 50 % too slow ${since}`), `${name}: a page of a part knows a drift ${since}`, text.match(/Before that, [^`]{0,200}/g));
+        await page.close();
+    }
+}
+
+module.exports = { gapsAreMarked, partKeepsClocks, emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead,
     cutPageHasVerdicts, verdictsNameTheirRecord, invariantHasItsTime };

@@ -19,7 +19,7 @@ const story = require('./story_test');
 const stage = require('./stage_test');
 const editor = require('./editor_test');
 const { differenceIsShown, partsAreCompared, restsAreNotEqual } = require('./difference_test');
-const { emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead, cutPageHasVerdicts, gapsAreMarked } = require('./absence_test');
+const { emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead, cutPageHasVerdicts, gapsAreMarked, partKeepsClocks } = require('./absence_test');
 const { verdictsNameTheirRecord, invariantHasItsTime } = require('./absence_test');
 const { damageIsSaid } = require('./damage_test');
 const { lessonsAreReadable, longCaptionScrolls, makeContactSheets } = require('./layout_test');
@@ -129,6 +129,7 @@ const GROUPS = {
     'absent fault': { test: missedFaultIsNamed },
     'absent violation': { test: remarksAreInTheHead },
     'absent time': { test: gapsAreMarked },
+    'absent drift': { test: partKeepsClocks },
     'absent step': { test: verdictsNameTheirRecord },
     'absent record': { test: invariantHasItsTime },
     'absent end': { test: cutPageHasVerdicts },

@@ -314,3 +314,13 @@ Test (explain_clocks, a_slow_clock_comes_after_a_slow_message) {
         "delay('OK', nth(1), '50ms') } }",
         "shorter delays; also possible: the slow clock of node 2", true);
 }
+
+Test (explain_clocks, the_slow_clock_of_a_holder_lengthens_its_lease_not_a_shorter_timeout) {
+    expect_words(
+        "return scenario { nodes = 3, duration = '90ms', run = mutex.coordinator { lease = "
+        "'40ms', request_timeout = '15ms', alive_timeout = '20ms' }, workload = "
+        "lock_clients { clients = { 1, 2 }, think = '10ms', hold = '90ms', entries = 1 }, "
+        "faults = { at('2ms', set_drift(1, '-50%')), "
+        "at('20ms', cut(0, 1, { both = true, lasts = '60ms' })) } }",
+        "lengthens a timeout of 40.0 ms", true);
+}

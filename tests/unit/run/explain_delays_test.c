@@ -388,3 +388,23 @@ Test (explain_delays, the_pause_of_another_node_does_not_explain_a_slow_message)
         "'40ms' })) } }",
         "node 1 became slow", true);
 }
+
+Test (explain_delays, a_message_that_waited_for_a_pause_does_not_make_the_links_slow) {
+    expect_words("return scenario { nodes = 2, run = election.bully {}, duration = '2s', expect = "
+                 "{ one_leader_per_term = 'holds' }, faults = { at('5ms', pause(1, { lasts = '1s' "
+                 "})), at('10ms', elect(0)), at('500ms', crash(0)) } }",
+                 "without any fault", false);
+}
+
+Test (explain_delays, no_delay_is_named_if_no_message_was_delivered) {
+    expect_words("return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '50ms', "
+                 "lease = '200ms' }, workload = lock_clients { entries = 1, clients = { 1 } }, "
+                 "faults = { at(0, set_drift(1, '50%')), at(0, pause(0)) } }",
+                 "the slowest message took 0", false);
+}
+
+Test (explain_delays, a_pause_that_a_crash_ends_needs_a_timeout_to_be_a_cause) {
+    expect_words("return scenario { nodes = 2, run = election.bully {}, duration = '1s', faults = "
+                 "{ at('10ms', pause(1)), at('390ms', crash(1)) } }",
+                 "bully assumes that", false);
+}

@@ -357,3 +357,9 @@ Test (explain_elections, a_crash_that_needs_another_parameter_leads_to_the_descr
     expect_words(ELECTED_COORDINATOR(""), "coordinator survives crashes only under", true);
     expect_words(ELECTED_COORDINATOR("alive_timeout = '1s', "), "survives crashes", false);
 }
+
+Test (explain_elections, a_log_without_a_leader_names_dropped_messages) {
+    expect_words("return scenario { nodes = 3, run = log.raft {}, duration = '5s', faults = { "
+                 "drop({ sent = true }, each()) } }",
+                 "since the start; but drop() has removed messages", true);
+}

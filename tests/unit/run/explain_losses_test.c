@@ -449,3 +449,10 @@ Test (explain_losses, the_partition_that_isolates_a_client_of_a_log_comes_before
                          "at('600ms', partition({ 4 })), drop('ACK', nth(1), { since = '800ms' })"),
         "also possible: the ACK", true);
 }
+
+Test (explain_losses, the_crash_of_a_holder_does_not_hide_its_earlier_deadlock) {
+    expect_words("return scenario { nodes = 3, resources = 2, run = mutex.coordinator {}, workload "
+                 "= lock_clients { clients = { 1, 2 }, together = 2, hold = '5ms', entries = 1 }, "
+                 "faults = { at('5s', crash(1)) } }",
+                 "since 2.00 ms; node 1 was in a deadlock from 2.00 ms until its crash", true);
+}
