@@ -23,17 +23,17 @@ return scenario {
         end)
       end
       p:close(w)
-      local letter, length, torn = "", 0, 0 -- `length`: bytes since the last change of the letter
+      local letter, bytes, torn = "a", { a = 0, b = 0 }, 0 -- `bytes`: read so far, of each writer
       repeat
         local text, start = p:read(r, 4096), 1
         while start <= #text do
           local current = text:sub(start, start)
           local stop = text:find(current == "a" and "b" or "a", start, true) or #text + 1
-          if current ~= letter then
-            if length % size ~= 0 then torn = torn + 1 end
-            letter, length = current, 0
+          if current ~= letter and bytes[letter] % size ~= 0 then
+            torn = torn + 1 -- the other writer is in the middle of a line
           end
-          length, start = length + stop - start, stop
+          bytes[current] = bytes[current] + stop - start
+          letter, start = current, stop
         end
         p:sleep("1ms")
       until text == ""

@@ -4,6 +4,7 @@
 -- otherwise. In a partition, the two sides can then decide differently. Skeen, 1981. His protocol
 -- survives crashes, because the live nodes first exchange their phases under a new coordinator.
 -- This one does not: `fault = "crash"` shows that they decide differently without that exchange.
+-- It also leaves out the recovery of nodes, and does not send a lost CANCOMMIT again.
 local fault = param("fault", "partition", "partition, crash, or none")
 local nodes = param("nodes", 4)
 assert(fault == "partition" or fault == "crash" or fault == "none",
@@ -25,6 +26,7 @@ end
 
 local three_phase = algorithm {
   name = "three_phase", provides = "commit", promises = { "termination" },
+  assumes = { "reliable", "no_crash" },
   requests = { BEGIN = {} }, indications = { DECIDE = { commit = false } },
   messages = {
     CANCOMMIT = "can you commit?", YES = "yes", PRECOMMIT = "all can commit", ACK = "I know",

@@ -128,7 +128,8 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
         f.upvalue = path.upvalue;
         name = path.global;
     }
-    if (name == NULL && (with == COMPARED_NUMBER || with == COMPARED_TEXT)) {
+    if (name == NULL && (with == COMPARED_NUMBER || with == COMPARED_TEXT ||
+                         (with == COMPARED_BOOLEAN && text_is(flow_callee(from), "param")))) {
         read_compared_result(in, f, from, other);
     }
     if (name == NULL &&
@@ -139,7 +140,7 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
         read_compared_type(in, b, n, value, f, from, other);
     } else if (name == NULL && with == COMPARED_NEGATIVE &&
                (flow_object_of_call(from, "write").in || flow_object_of_call(from, "send").in ||
-                flow_object_of_call(from, "send_to").in)) {
+                flow_object_of_call(from, "send_to").in || text_is(flow_callee(from), "state"))) {
         read_compared_type(in, b, n, value, f, from, other);
     }
     const bool is_test = f.purpose != PURPOSE_ASSERTION;
@@ -203,6 +204,15 @@ static bool can_return_word(origin call)
             (origin_instruction(call).b == 3 || origin_instruction(call).b == 4));
 }
 
+/* These global functions look like questions about the run, as p:leader() really is. */
+static bool returns_role(origin call)
+{
+    const text name = flow_callee(call);
+    return (text_is(name, "leader") || text_is(name, "coordinator") ||
+            text_is(name, "token_holder") || text_is(name, "role")) &&
+           origin_instruction(flow_function_called(call)).operation == OP_GETTABUP;
+}
+
 /* Instruction n uses the register `value` as a condition. */
 static void read_test(const input *in, const body *b, size_t n, uint32_t value)
 {
@@ -218,6 +228,10 @@ static void read_test(const input *in, const body *b, size_t n, uint32_t value)
         read_compared_type(in, b, n, value,
                            (fact){.line = b->lines[n], .with = COMPARED_AS_CONDITION}, from,
                            (text){.size = 0});
+    }
+    if (returns_role(from) && is_written_out(b, n, value, from)) {
+        report_name(in, (fact){FACT_TESTS_TARGET, b->lines[n]}, flow_callee(from),
+                    (text){.size = 0}, (text){.size = 0});
     }
     if (text_is(flow_callee(from), "param") && !is_needless_guard(b, n, from)) {
         read_compared_result(in, (fact){.line = b->lines[n], .with = COMPARED_AS_CONDITION}, from,

@@ -1013,37 +1013,56 @@ static bool can_choose_module(const script *of)
            (of->out->world.stack_size > 1 || !source_runs_one_module(&of->text));
 }
 
-/* The same for modules in C; check_value_name() judges texts. */
-static void judge_modules(judgement *j)
+/* run.nodes[i].term, for the `state` of one component */
+static void judge_node_field(judgement *j, const shape *state)
+{
+    judge(j, state, 2);
+}
+
+/* state(i, "term"), which is a single value even if the field has several */
+static void judge_state_call(judgement *j, const shape *state)
+{
+    const shape *value = shape_member(state, j->fact->name);
+    sandbox_charge(j->L, state->count);
+    while (value && (value->kind == SHAPE_ROW || value->kind == SHAPE_LIST)) {
+        value = value->parts;
+    }
+    if (value && shape_is_leaf(value)) {
+        judge(j, value, 0);
+    }
+}
+
+/* Calls `judge_state` for the state and the stable storage of each component in Lua, and then of
+ * each module in C. check_value_name() judges the names of the values of a module. */
+static void judge_components(judgement *j, void (*judge_state)(judgement *, const shape *))
 {
     const script *of = script_of(j->L);
     const fact *f = j->fact;
-    if (j->wrong || f->kind != FACT_COMPARES || f->with == COMPARED_TEXT || can_choose_module(of) ||
-        source_assigns_field(&of->text, NULL, f->name)) {
+    for (guint i = 0; i < of->components->len; i++) {
+        const lua_component *c = of->components->pdata[i];
+        judge_state(j, &c->state);
+        judge_state(j, &c->stable);
+    }
+    if (j->wrong || (f->kind != FACT_COMPARES && f->kind != FACT_COMPARES_STATE) ||
+        can_choose_module(of) || source_assigns_field(&of->text, NULL, f->name)) {
         return;
     }
     for (uint32_t i = 0; i < 2 * of->out->world.stack_size; i++) {
         if (!(scenario_components_in_lua(of->out) >> i / 2 & 1)) {
-            judge(j, state_shape(j->L, i / 2, i % 2), 2);
+            judge_state(j, state_shape(j->L, i / 2, i % 2));
         }
     }
+    j->can_be_right |= j->wrong && j->wrong->kind == SHAPE_CHOICE && f->with == COMPARED_TEXT;
     j->is_in_c = j->wrong != NULL;
 }
 
-/* run.nodes[i].term */
 static void judge_nodes(judgement *j)
 {
-    const GPtrArray *components = script_of(j->L)->components;
     if (j->fact->path->count == 3 && strcmp(j->fact->path->steps[2], "up") == 0) {
         judge_built_in(j, SHAPE_SWITCH);
     }
     j->exists = j->fact->is_up && j->fact->path->count == 3;
-    for (guint i = 0; i < components->len; i++) {
-        const lua_component *c = components->pdata[i];
-        judge(j, &c->state, 2);
-        judge(j, &c->stable, 2);
-    }
-    judge_modules(j);
+    judge_components(j, judge_node_field);
 }
 
 /* e.node == run.nodes[i] */
@@ -1126,16 +1145,9 @@ void comparison_check_state(lua_State *L, const fact *f)
     judgement j = {L, &of_call};
     luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
     check_value_name(L, f, f->name);
-    for (guint i = 0; i < components->len; i++) {
-        const lua_component *c = components->pdata[i];
-        const shape *value = field_of_node(c, f->name);
-        sandbox_charge(L, c->state.count + c->stable.count);
-        while (value && (value->kind == SHAPE_ROW || value->kind == SHAPE_LIST)) {
-            value = value->parts;
-        }
-        if (value && shape_is_leaf(value)) {
-            judge(&j, value, 0);
-        }
+    judge_components(&j, judge_state_call);
+    if (j.wrong == NULL && !j.can_be_right && strcmp(f->name, "up") == 0) {
+        judge_built_in(&j, SHAPE_SWITCH);
     }
     /* In an algorithm that does not run, the field can have another type. */
     const bool has_variants = script_of(L)->algorithms->len > components->len;

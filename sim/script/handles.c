@@ -489,7 +489,13 @@ static bool is_quantity(const char *text, quantity *q)
 static void refuse_wrong_order(lua_State *L, const char *left, const char *right)
 {
     quantity a, b;
-    if (!is_quantity(left, &a) || !is_quantity(right, &b) || a.dimension != b.dimension) {
+    if (quantity_parse(left, &a, NULL) != UNITS_FINE ||
+        quantity_parse(right, &b, NULL) != UNITS_FINE) {
+        return;
+    }
+    /* "0" needs no unit, so it has that of the other side. */
+    const int units = (a.dimension != DIMENSION_NUMBER) + (b.dimension != DIMENSION_NUMBER);
+    if (units == 0 || (units == 2 && a.dimension != b.dimension)) {
         return;
     }
     int order = strcmp(left, right);
@@ -534,6 +540,17 @@ static void refuse_uncalled_function(lua_State *L)
     }
 }
 
+/* Before the run, a file can compare a target with other things to find out what it has. */
+static void refuse_target_in_run(lua_State *L, const char *other)
+{
+    if (script_of(L)->loaded) {
+        fail_at(L, line_of_caller(L),
+                "a target such as leader() is never equal to %s: it becomes a node only in an "
+                "action; read the state of the node instead",
+                other);
+    }
+}
+
 /* For Lua, 5 * ms ~= "5ms", 0 * ms ~= 0, me.log ~= { 1, 2 } and leader() ~= 3. A value with a unit
  * may be compared with a mark such as -1 or "never", because that result is right. */
 static int refuse_wrong_inequality(lua_State *L)
@@ -555,10 +572,8 @@ static int refuse_wrong_inequality(lua_State *L)
     if (first->kind == HANDLE_VIEW && lua_istable(L, 2)) {
         fail_at(L, line_of_caller(L), "a field of a node or a message is " NEVER_A_TABLE);
     }
-    if (first->kind == HANDLE_TARGET && lua_type(L, 2) == LUA_TNUMBER && script_of(L)->loaded) {
-        fail_at(L, line_of_caller(L),
-                "a target such as leader() is never equal to a number: it becomes a node only in "
-                "an action; read the state of the node instead");
+    if (first->kind == HANDLE_TARGET && lua_type(L, 2) == LUA_TNUMBER) {
+        refuse_target_in_run(L, "a number");
     }
     if (quantity_is_written_as(L, 1, 2)) {
         fail_at(L, line_of_caller(L),
@@ -569,9 +584,14 @@ static int refuse_wrong_inequality(lua_State *L)
     return 0;
 }
 
-/* __eq of targets, so that refuse_wrong_inequality() sees them. */
+/* __eq of targets. Because of it, refuse_wrong_inequality() sees them, too. */
 static int is_never_equal(lua_State *L)
 {
+    if (handle_at(L, 1, HANDLE_NOBODY) || handle_at(L, 2, HANDLE_NOBODY)) {
+        refuse_target_in_run(L, "nobody");
+    } else if (handle_at(L, 1, HANDLE_TARGET) && handle_at(L, 2, HANDLE_TARGET)) {
+        refuse_target_in_run(L, "another target");
+    }
     lua_pushboolean(L, false);
     return 1;
 }

@@ -11,6 +11,7 @@
  *   if #queue then          so is a length
  *   if id % 2 then          so is the result of arithmetic
  *   if crashes then         so is a parameter, after local crashes = param("crashes", 0)
+ *   if leader() then        so is a target
  *   if a == 1 or 2 then     so is the 2
  *   if #queue == "2" then   a length is never a text; the result of test_and_set() is never true
  *   if p.node == "0" then   nor is a node; p:random(2) is never 0
@@ -78,6 +79,30 @@ static void check_time_comparison(lua_State *L, const fact *f)
     }
 }
 
+/* The default decides the type of each value of a parameter without a unit. */
+static void check_param_type(lua_State *L, const fact *f, const scenario_param *p, bool is_switch)
+{
+    static const char *const words[] = {[COMPARED_TEXT] = "a text",
+                                        [COMPARED_NUMBER] = "a number",
+                                        [COMPARED_BOOLEAN] = "true or false"};
+    const compared type = p->is_string ? COMPARED_TEXT
+                          : is_switch  ? COMPARED_BOOLEAN
+                                       : COMPARED_NUMBER;
+    if (f->with != type && f->with < G_N_ELEMENTS(words) && words[f->with]) {
+        fail_at(L, f->line, "parameter %s is %s, like its default, so it is never %s", p->name,
+                words[type], words[f->with]);
+    }
+}
+
+/* "0" and "0ms", or "1s" and "1000ms" */
+static bool differ_only_in_letters(const char *a, const char *b)
+{
+    quantity x, y;
+    return strcmp(a, b) != 0 && quantity_parse(a, &x, NULL) == UNITS_FINE &&
+           quantity_parse(b, &y, NULL) == UNITS_FINE && x.value == y.value &&
+           (x.dimension == y.dimension || x.value == 0);
+}
+
 static void check_param_comparison(lua_State *L, const fact *f)
 {
     const GArray *params = script_of(L)->out->params;
@@ -94,8 +119,18 @@ static void check_param_comparison(lua_State *L, const fact *f)
                     "or give it the default true or false",
                     p->name);
         }
+        if (!p->has_unit || f->with == COMPARED_BOOLEAN) {
+            check_param_type(L, f, p, is_switch);
+        }
         if (f->with == COMPARED_AS_CONDITION || !p->has_unit) {
             continue;
+        }
+        if (p->is_string && f->with == COMPARED_TEXT && differ_only_in_letters(p->value, f->text) &&
+            !source_compares_text(&script_of(L)->text, p->value)) {
+            fail_at(L, f->line,
+                    "parameter %s is \"%.40s\", and for Lua that is not equal to \"%.40s\"; write "
+                    "its default and the other value as products, for example 5 * ms and 0 * ms",
+                    p->name, p->value, f->text);
         }
         if (p->is_string && f->with == COMPARED_NUMBER) {
             fail_at(L, f->line,
@@ -448,6 +483,12 @@ static void on_fact(void *context, const fact *f)
         fail_at(L, f->line,
                 "the result of an operator such as %%, & or - is always true, even 0; compare it, "
                 "for example n %% 2 ~= 0");
+    }
+    if (f->kind == FACT_TESTS_TARGET && !can_have_own_method(&script_of(L)->text, f->name)) {
+        fail_at(L, f->line,
+                "%s() always counts as true: it becomes a node only in an action; read the state "
+                "of the node instead",
+                f->name);
     }
     if (f->kind == FACT_COUNTS_SET) {
         note_counted_set(L, f);

@@ -68,7 +68,7 @@ static units_error read_decimal(const char *text, const char *stop, decimal *d, 
         point = *at == '.' ? at : point;
     }
     *end = at;
-    if (at == first || *first == '.' || at[-1] == '.') {
+    if (at == first || at[-1] == '.') {
         return UNITS_NO_NUMBER;
     }
     while (point && at[-1] == '0') {
@@ -124,8 +124,8 @@ units_error quantity_parse(const char *text, quantity *q, const char **unit_at)
         return UNITS_TOO_LONG;
     }
     units_error error = read_decimal(text, text + length, &d, &at);
-    if (error == UNITS_NO_NUMBER) {
-        return error;
+    if (error == UNITS_NO_NUMBER || text[d.negative] == '.') { /* only data files can have ".5" */
+        return UNITS_NO_NUMBER;
     }
     at += *at == ' ';
     if (unit_at) {

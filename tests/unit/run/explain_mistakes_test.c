@@ -400,3 +400,19 @@ Test (explain_mistakes, a_lock_that_has_answered_is_not_blamed_for_the_service_a
     expect_words(text, "sent nothing", false);
     expect_words(text, "coordinator:GRANT", true);
 }
+
+#define BULLY_WITH_PROPERTY(condition)                                                             \
+    "property('p', 'q', function(run) if " condition " then return 'no' end end) "                 \
+    "return scenario { nodes = 2, run = election.bully {}, duration = '1s' }"
+
+Test (explain_mistakes, a_target_is_not_compared_during_the_run) {
+    expect_words(BULLY_WITH_PROPERTY("leader() == 1"), "is never equal to a number", true);
+    expect_words(BULLY_WITH_PROPERTY("leader() == nobody"), "is never equal to nobody", true);
+    expect_words(BULLY_WITH_PROPERTY("leader() ~= leader()"), "to another target", true);
+}
+
+Test (explain_mistakes, the_leader_of_a_process_can_be_a_condition) {
+    expect_words("return scenario { nodes = 2, run = election.bully {}, processes = { process(0, "
+                 "function(p) if p:leader() then p:note('has one') end end) } }",
+                 "has one", true);
+}
