@@ -361,11 +361,12 @@ function whatHappened(run, violation) {
     return { text, nodes: nodes.length > 0 ? nodes : run.node[index] >= 0 ? [run.node[index]] : [], anchors: [index, ...earlier], isContradiction: earlier.length > 0 };
 }
 
-/* { what, because, fact, before, isLater, isGuess, others, lasting, nodes, reasons }: clauses without a full stop. because: what the violation
+/* { what, because, fact, before, isLater, isGuess, canLackCause, others, lasting, nodes, reasons }: clauses without a full stop. because: what the violation
  * consists of, such as the waits of a deadlock, or ''.
  * fact: a grant without a request, or a holder, which need not be the cause of all waits, or ''.
  * before: the most unusual event before the violation, or ''. isLater: that event came only
  * after an endless wait had begun. isGuess: no record leads from the violation to that event.
+ * canLackCause: the page has chosen that event, but lacks some of the records before the violation.
  * others: a list of the other possible causes. lasting: the faults that last until the end, or ''.
  * reasons: all of these events, the most unusual first. `index`: the record at which the page shows the explanation. */
 function explain(run, violation, index = violation.index) {
@@ -438,7 +439,8 @@ function makeExplanation(run, violation) {
     const isLater = !isSafety(violation) && best !== undefined && (isQuoted
         ? best.number > run.number[violation.index]
         : timeOfReason(run, best) > run.at[violation.index]);
-    return { violation, isLater, isGuess, what: happened.text, whatAtEnd: happened.textAtEnd,
+    const canLackCause = best !== undefined && !violation.cause && run.number[violation.index] > violation.index + 1;
+    return { violation, isLater, isGuess, canLackCause, what: happened.text, whatAtEnd: happened.textAtEnd,
         because: happened.because ?? '',
         fact: happened.fact ?? capitalised(violation.unrequested ?? ''),
         before: best?.text ?? '', others, lasting: isTold ? '' : lasting, nodes: happened.nodes, reasons };

@@ -136,10 +136,11 @@ function storyEntryAt(run, index) {
 }
 
 /* Only the time of the first reason is compared with that of the violation, so the others have sentences of their own. */
-function explanationInWords({ what, because, fact, before, isLater, isGuess, others, lasting }) {
+function explanationInWords({ what, because, fact, before, isLater, isGuess, canLackCause, others, lasting }) {
     return [`${what}${because ? `, because ${because}` : ''}`, fact,
         before && `${isGuess ? 'A possible cause:' : isLater ? 'During the wait,' : 'Before that,'} ${before}`,
         others.length > 0 && `${others.length > 1 ? 'Other possible causes' : 'Another possible cause'}: ${others.join('; ')}`,
+        canLackCause && 'This page has only a part of the run, so the cause can be missing',
         lasting && `At the end of the run, ${lasting}`].filter(Boolean).map((sentence) => `${sentence}.`).join(' ');
 }
 

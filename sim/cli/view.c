@@ -177,6 +177,14 @@ static bool fits(const arguments *a)
             return false;
         }
     }
+    static const option selections[] = {WINDOW_OPTIONS};
+    for (size_t i = 0; lessons && i < G_N_ELEMENTS(selections); i++) {
+        if (arguments_value(a, selections[i].name)) {
+            complain("--%s is not possible with --lessons: the page runs each lesson as a whole",
+                     selections[i].name);
+            return false;
+        }
+    }
     if (lessons && has_equal_names(a->words)) {
         return false;
     }

@@ -23,7 +23,7 @@ enum { LINES_MAX = 200, NODES_MAX = 26 };
 /* SELECTED: by its nodes and its type. ENDED: the same, and a copy has arrived or was lost. */
 enum message_state { MESSAGE_OTHER, MESSAGE_SELECTED, MESSAGE_ENDED };
 
-/* What the diagram has drawn of a node: numbers of records, or 0. */
+/* Numbers of records of a node, or 0. `latest` is drawn; the others need not be selected. */
 typedef struct lane_history {
     uint64_t latest, crash, pause;
     uint64_t arrived[NODES_MAX]; /* by the lane of the receiver: the latest SEND that has arrived */
@@ -143,7 +143,7 @@ static void append_type(sequence *s, const world *w, const record *r)
 static void append_order(sequence *s, const record *end, uint32_t from, uint32_t to)
 {
     lane_history *sender = &s->drawn[lane_of(s, from)];
-    uint64_t sent = end->cause, *arrived = &sender->arrived[lane_of(s, to)];
+    const uint64_t sent = end->cause, arrived = sender->arrived[lane_of(s, to)];
     g_string_append(s->out.text, sent <= s->before_window ? ", sent before this part"
                                  : sent < sender->crash   ? ", sent before the crash"
                                  : sent < sender->pause   ? ", sent before the pause"
@@ -151,8 +151,7 @@ static void append_order(sequence *s, const record *end, uint32_t from, uint32_t
     s->is_out_of_order |= sent < sender->latest;
     sender->latest = MAX(sender->latest, sent);
     if (end->kind == RECORD_RECEIVE) {
-        g_string_append(s->out.text, sent < *arrived ? ", overtaken" : "");
-        *arrived = MAX(*arrived, sent);
+        g_string_append(s->out.text, sent < arrived ? ", overtaken" : "");
         s->drawn[lane_of(s, to)].latest = end->number;
     }
 }
@@ -184,10 +183,7 @@ static void note(sequence *s, const world *w, const record *r)
 {
     begin_note(s, r->node);
     if (r->kind != RECORD_LINKS && r->node != NOBODY) {
-        lane_history *node = &s->drawn[lane_of(s, r->node)];
-        node->latest = r->number;
-        node->crash = r->kind == RECORD_CRASH ? r->number : node->crash;
-        node->pause = r->kind == RECORD_PAUSE ? r->number : node->pause;
+        s->drawn[lane_of(s, r->node)].latest = r->number;
     }
     if (r->kind == RECORD_INDICATION) {
         append_type(s, w, r);
@@ -274,9 +270,21 @@ static void note_lasting_faults(sequence *s)
     }
 }
 
-static void on_record(void *self, const world *w, const record *r, bool selected)
+/* For the labels of later arrows. */
+static void remember_order(sequence *s, const record *r)
 {
-    sequence *s = self;
+    if (r->kind == RECORD_CRASH && has_lane(s, r->node)) {
+        s->drawn[lane_of(s, r->node)].crash = r->number;
+    } else if (r->kind == RECORD_PAUSE && has_lane(s, r->node)) {
+        s->drawn[lane_of(s, r->node)].pause = r->number;
+    } else if (r->kind == RECORD_RECEIVE && has_lane(s, r->node) && has_lane(s, r->peer)) {
+        uint64_t *arrived = &s->drawn[lane_of(s, r->peer)].arrived[lane_of(s, r->node)];
+        *arrived = MAX(*arrived, r->cause);
+    }
+}
+
+static void draw_record(sequence *s, const world *w, const record *r, bool selected)
+{
     if (r->at < s->window->from) {
         s->before_window = r->number;
         remember_fault(s, w, r);
@@ -305,6 +313,12 @@ static void on_record(void *self, const world *w, const record *r, bool selected
     }
     s->written++;
     lines_done(&s->out);
+}
+
+static void on_record(void *self, const world *w, const record *r, bool selected)
+{
+    draw_record(self, w, r, selected);
+    remember_order(self, r);
 }
 
 static void count_in_flight(void *count, uint64_t number, int64_t state)

@@ -229,7 +229,8 @@ static void read_test(const input *in, const body *b, size_t n, uint32_t value)
                            (fact){.line = b->lines[n], .with = COMPARED_AS_CONDITION}, from,
                            (text){.size = 0});
     }
-    if (returns_role(from) && is_written_out(b, n, value, from)) {
+    if (returns_role(from) && is_written_out(b, n, value, from) && flow_decides_alone(b, n) &&
+        !flow_chooses_value(b, n)) {
         report_name(in, (fact){FACT_TESTS_TARGET, b->lines[n]}, flow_callee(from),
                     (text){.size = 0}, (text){.size = 0});
     }

@@ -132,8 +132,9 @@ async function partKeepsClocks(browser, name) {
             return scenario { nodes = 3, run = ${lock}, duration = "90ms", ${keys},
                 workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "90ms", entries = 1 } }`);
         const page = await open(browser, writePage(file, `${file}.html`, '--from', '22ms'));
-        const text = await page.evaluate('document.body.textContent');
+        const text = await page.text('#story');
         claim(text.includes(`the clock of node 1 has run 50 % too slow ${since}`), `${name}: a page of a part knows a drift ${since}`, text.match(/Before that, [^`]{0,200}/g));
+        claim(text.includes('so the cause can be missing'), `${name}: ... and says that it can lack the cause`);
         await page.close();
     }
 }

@@ -416,3 +416,12 @@ Test (explain_mistakes, the_leader_of_a_process_can_be_a_condition) {
                  "function(p) if p:leader() then p:note('has one') end end) } }",
                  "has one", true);
 }
+
+Test (explain_mistakes, and_and_or_can_choose_a_target) {
+    expect_words(
+        "local function victim(is_leader) return is_leader and leader() or 0 end "
+        "local other = param('leader', true) and leader() or nil "
+        "return scenario { nodes = 3, run = election.bully {}, duration = '1s', faults = "
+        "{ at('5ms', crash(victim(true))), at('500ms', crash(other and leader() or 1)) } }",
+        "agreement_on_leader", true);
+}
