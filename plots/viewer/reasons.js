@@ -15,6 +15,7 @@
  * - An overtaking explains little if the arrival of the faster message is not in the causal past of the violation.
  * - A message that has only queued behind another reason on its link comes after that one.
  * - A slow message comes after a reason that has cost far more time, such as a long pause, unless that ended long ago.
+ * - A clock comes after a long pause of a holder during which a timeout has expired.
  * - A property() that is false at the end and names no record is about the nodes that it names; if that gives no reason, about all.
  *   A slow message that has arrived then comes after one that never has.
  * - A message whose fields name another resource or object does not count.
@@ -349,6 +350,16 @@ function isPassed(run, scene, m) {
     return run.kind[arrival] === KIND.RECEIVE && run.node[arrival] === run.peer[sent] && sent < run.cause[arrival];
 }
 
+/* Has an equal message, which was sent at the same time, caused the violation? */
+function isTwinOfCause(run, scene, m) {
+    let arrival = run.cause[scene.index];
+    while (run.kind[arrival] === KIND.INDICATION) { /* of a component below */
+        arrival = run.cause[arrival];
+    }
+    const sent = run.messageSend[m], twin = run.cause[arrival];
+    return run.kind[arrival] === KIND.RECEIVE && twin >= 0 && ['node', 'peer', 'at', 'whatOf'].every((column) => run[column][twin] === run[column][sent]);
+}
+
 /* Messages that were late, lost, changed or overtaken before the violation, or that are in flight at that moment. */
 function oddMessages(run, scene) {
     const { index, named } = scene, found = [], late = lateLatency(run), overtaking = findOvertaking(run);
@@ -391,7 +402,7 @@ function oddMessages(run, scene) {
             continue;
         } else if (latency > late && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
             add('late', Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20));
-        } else if (!isOver && isAbsent && !(scene.isElection && serviceOf(run, sent) === 'mutex') && isInvolved(run, scene, m)) {
+        } else if (!isOver && isAbsent && !isTwinOfCause(run, scene, m) && !(scene.isElection && serviceOf(run, sent) === 'mutex') && isInvolved(run, scene, m)) {
             const hasExpired = scene.hasTimedOut && !isPausedBetween(run, to, sent, index); /* a pause says more */
             add('inFlight', (hasExpired ? 35 : 0) + (isPassed(run, scene, m) ? 1 : 0));
         }
@@ -635,6 +646,13 @@ function withLongerFirst(run, scene, reasons) {
     return [...long, { ...best, isAlternative: !isHolderTimedOut(run, scene, long[0]) }, ...short, ...reasons.slice(place + 1)];
 }
 
+/* If a timeout has expired during a long pause of a holder, no clock is needed to explain that. otherCauses() still names it. */
+function withPauseBeforeClock(run, scene, reasons) {
+    const explains = (reason) => isHolderTimedOut(run, scene, reason) && durationOfReason(run, scene, reason) >= FAR_LONGER * run.usualLatency;
+    const pause = reasons[0]?.kind === 'clock' && reasons.find(explains);
+    return pause ? [pause, ...reasons.filter((reason) => reason !== pause)] : reasons;
+}
+
 /* At the end of the run, a slow message has had its effect, but a lost one has not. The order of arrival can still have decided, so
  * the slow message gets `isAlternative`. */
 function withLossFirst(run, scene, reasons) {
@@ -646,11 +664,11 @@ function withLossFirst(run, scene, reasons) {
 /* Has the fault lost a message that matters? A loss that the run has made up for weighs less than any fault. */
 const isLoss = (run, scene, { kind, fault, weight }) => (fault ? keepsAway(run, scene, fault) : kind === 'dropped' && weight >= WEIGHTS.crash);
 
-/* Many algorithms survive a slow or changed message, a copy, a pause, or the loss of one type of message. So these must not hide
- * a lost message of another type, a cut or a partition. The first such reason gets `isAlternative`. */
+/* Many algorithms survive a slow or changed message, a copy, a pause, a wrong clock, or the loss of one type of message. So these
+ * must not hide a lost message of another type, a cut or a partition. The first such reason gets `isAlternative`. */
 function withLossBeside(run, scene, reasons) {
     const [best] = reasons, canHide = best && best.weight < WEIGHTS.named && !isHolderTimedOut(run, scene, best) &&
-        (isSlowMessage(best) || ['twice', 'pause', 'changed', 'dropped'].includes(best.kind));
+        (isSlowMessage(best) || ['twice', 'pause', 'changed', 'dropped', 'clock'].includes(best.kind));
     const isOtherLoss = ({ kind, index }) => kind === 'dropped' && run.whatOf[index] !== run.whatOf[best.index];
     const isHidden = (reason) => (best.kind === 'dropped' ? isOtherLoss(reason) : ['dropped', 'cut', 'partition'].includes(reason.kind));
     const loss = canHide && reasons.find((reason) => isHidden(reason) && isLoss(run, scene, reason));
@@ -695,7 +713,7 @@ function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
     const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
-    const ordered = withDamageBeside(run, withLossBeside(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, sorted))));
+    const ordered = withDamageBeside(run, withLossBeside(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, withPauseBeforeClock(run, scene, sorted)))));
     return withRecentBeside(run, scene, withRecovery(run, scene, ordered)).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i)
@@ -735,12 +753,13 @@ function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
     const pending = `${missing} was still in flight or waiting at ${to}`;
     switch (kind) {
     case 'late': {
-        const slow = slowReceiver(run, m), afterwards = sent <= violation.index && end > violation.index ? ', so it was still pending' : '';
+        const slow = slowReceiver(run, m), isPending = sent <= violation.index && end > violation.index;
+        const afterwards = isPending ? ', so it was still pending' : '';
         if (slow >= 0) {
-            return `${receiver} became slow ${timeInWords(run.at[slow])}, and ${end < 0 ? `has not handled ${missing}` : `handled ${message} only after ${formatDuration(latency)}`}`;
+            return `${receiver} became slow ${timeInWords(run.at[slow])}, and ${end < 0 ? `has not handled ${missing}` : isPending && isSafety(violation) ? `had not handled ${missing} yet` : `handled ${message} only after ${formatDuration(latency)}`}`;
         }
         if (hasSlowSender(run, m, latency)) {
-            return `the disk of node ${run.node[sent]} was slow, and ${end < 0 ? `${missing} has not reached ${to}` : `${message} reached ${receiver} only after ${formatDuration(latency)}`}`;
+            return `the disk of node ${run.node[sent]} was slow, and ${end < 0 ? `${missing} has not reached ${to}` : `${message} reached ${receiver} only after ${formatDuration(latency)}${afterwards}`}`;
         }
         if ((usual === 0 || end < 0) && canHaveWaited(run, m, end < 0 ? run.count - 1 : end)) {
             return end < 0 ? pending : `${message} needed ${formatDuration(latency)} to reach ${receiver} and to be handled${afterwards}`;

@@ -340,6 +340,19 @@ static uint32_t first_holder(const run_result *r, moment_of_run moment)
     return NOBODY;
 }
 
+/* The moment up to `until` at which a second node was granted what this node held; otherwise
+ * `until`, which can be that of a later violation. */
+static moment_of_run end_of_sole_hold(const run_result *r, uint32_t node, moment_of_run until)
+{
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const finding *f = &g_array_index(r->verdicts, run_verdict, i).finding;
+        if (f->holder == node + 1 && f->verdict == VERDICT_VIOLATED && f->record <= until.record) {
+            return (moment_of_run){f->record, f->at};
+        }
+    }
+    return until;
+}
+
 static bool fits_lease(const timing *t, const run_result *r, moment_of_run until,
                        const wrong_clock *c)
 {
@@ -363,8 +376,9 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
     until.at = MIN(until.at, world_now(r->world));
     for (uint32_t i = 0; t->timeout > 0 && !t->was_right && i < count; i++) {
         /* The timer that should have ended the hold can still be pending. */
-        const bool can_hold_too_long =
-            nodes[i] == first_holder(r, until) && clock_history_drift(h, nodes[i], until.at) < 0;
+        const moment_of_run overlap = end_of_sole_hold(r, nodes[i], until);
+        const bool can_hold_too_long = nodes[i] == first_holder(r, overlap) &&
+                                       clock_history_drift(h, nodes[i], overlap.at) < 0;
         if (is_byzantine(r, nodes[i]) ||
             !(can_hold_too_long || clock_matters(t, r->breaches, nodes[i], 0))) {
             continue;
@@ -373,15 +387,16 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
         if (can_hold_too_long && duration_named(t->config, "lease") > 0) {
             of_node.timeout = duration_named(t->config, "lease");
         }
+        const moment_of_run end = can_hold_too_long ? overlap : until;
         wrong_clock c = {.node = nodes[i]};
         c.fits_suspicion = fits_suspicion(t, r->breaches, until, &c) ||
                            adds_to_latest_losses(t, r->breaches, suspicions, &c);
         if (c.fits_suspicion ||
             (breaches_was_involved(r->breaches, r->world, c.node, until.record) &&
              can_be_wrong(&of_node, h, c.node) &&
-             find_wrong_timeout(&of_node, r->breaches, until, &c))) {
+             find_wrong_timeout(&of_node, r->breaches, end, &c))) {
             c.is_unlikely = c.length > c.timeout && t->drift < 0 && t->interval == 0;
-            c.fits_lease = fits_lease(t, r, until, &c);
+            c.fits_lease = fits_lease(t, r, end, &c);
             g_array_append_val(all, c);
         }
     }

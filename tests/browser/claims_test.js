@@ -82,7 +82,22 @@ function clocksAreNamedIfTheyMatter() {
         workload = lock_clients { clients = { 1, 2 }, hold = "1s" }, duration = "200ms", settle = "1ms", clocks = { monotonic = false },
         faults = { at("10ms", cut(1, 0, { both = true })), ${fault} } }`));
     equal(['at(0, set_drift(1, "-20%"))', 'at("20ms", step_clock(1, "-50ms"))'].map(lease),
-        ['the clock of node 1 has run 20 % too slow since the start', 'the clock of node 1 jumped back by 50.0 ms at 20.0 ms'], 'the clock that makes a lease too long is named');
+        ['the clock of node 1 has run 20 % too slow since the start', 'the clock of node 1 jumped back by 50.0 ms at 20.0 ms']
+            .map((clock) => `${clock}; the link between nodes 0 and 1 was cut at 10.0 ms`), 'the clock that makes a lease too long is named, and does not hide the cut');
+    const paused = causesOf(runOfText('old_drift', `return scenario { nodes = 3, run = mutex.coordinator { lease = "100ms", request_timeout = "20ms" }, duration = "600ms",
+        workload = lock_clients { clients = { 1, 2 }, think = "210ms", hold = "300ms", entries = 1 },
+        faults = { at(0, set_drift(1, "-50%", { lasts = "100ms" })), at("220ms", pause(1, { lasts = "200ms" })) } }`));
+    claim(paused.startsWith('node 1 was paused from 220 ms'), 'the long pause of a holder comes before its clock', paused);
+    const slow = causesOf(runOfText('slow_holder', `return scenario { nodes = 3, duration = "1s",
+        run = mutex.ricart_agrawala { failure_detector = failure_detector.heartbeat { interval = "10ms", timeout = "30ms" } },
+        workload = lock_clients { clients = { 0, 1 }, think = "200ms", hold = "200ms", entries = 1 },
+        faults = { at("50ms", crash(0, { lasts = "5ms" })), at("250ms", slow(0, "20ms", { lasts = "100ms" })) } }`));
+    claim(/became slow at 250 ms, and had not handled REPLY .* yet/.test(slow), 'a slow node has not handled a message before the violation if it does so afterwards', slow);
+    equal(causesOf(runOfText('twin', `local own = algorithm { name = "own", provides = "mutex", uses = { "mutex" }, promises = { "mutual_exclusion" },
+            on_request = { ACQUIRE = function(me) me:request("mutex", "ACQUIRE") end, RELEASE = function(me) me:request("mutex", "RELEASE") end },
+            on_indication = { GRANTED = function(me) me:indicate("GRANTED") end } }
+        return scenario { nodes = 3, duration = "1s", run = own { mutex = mutex.coordinator { request_timeout = "20ms", lease = "100ms" } },
+            workload = lock_clients { clients = { 1, 2 }, think = "210ms", hold = "300ms", entries = 1 } }`)), '', 'the twin of the message that causes a violation is not missing');
 }
 
 function firstDriftIsNamed() {

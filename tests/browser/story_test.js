@@ -32,7 +32,7 @@ const EXPLANATIONS = {
     'lecture/85_consistent_but_out_of_date': /^Node 2 read 0 from object 0, although node 1 had already written 1\. Before that, UPDATE/,
     'lecture/86_detect_a_deadlock': /wait for each other, because/,
     'faults/coordinator_crash_waiting': /never get it\. Node 2 was granted resource 0 at 236 ms without a request, .* Before that, node 2 crashed at 20\.0 ms/,
-    'faults/coordinator_drift': /at the same time\. Before that, the clock of node 1 has run 10 % too slow since the start\.$/,
+    'faults/coordinator_drift': /at the same time\. Before that, the clock of node 1 has run 10 % too slow since the start\. Another possible cause: the link .* was cut at 12\.0 ms\.$/,
     'faults/coordinator_duplicate': /at the same time\. Before that, RELEASE .* from node 1 reached node 0, the coordinator, twice, the second time at 18\.0 ms\.$/,
     'faults/improved_manager_loss': /^The accesses of nodes 1, 2 and 3 to the memory never end\. Before that, PAGE .* from node 0 to node 1 was lost at 1\.00 ms\.$/,
     'faults/maekawa_reorder': /at the same time\. Before that, INQUIRE from node 4 overtook its VOTE .* on the way to node 3\.$/,
@@ -43,7 +43,7 @@ const EXPLANATIONS = {
     'textbook/blocked_commit': /uncertain for ever\. A possible cause: node 0 crashed at 1\.50 s\.$/,
     'textbook/causal_order': /^Node 2 delivers 2 before 1\. Before that, DATA .* from node 0 was delayed by 9\.00 s on its way to node 2\.$/,
     'textbook/read_without_write_back': /^Node 2 reads 0 after 7\. Before that, UPDATE .* from node 0 needed 20\.0 s to reach node 2, so it was still pending\.$/,
-    'textbook/redlock': /^Clients 5 and 6 both hold the lock .* Before that, the clock of node 2 jumped forward by 90\.0 s at 5\.00 s\.$/,
+    'textbook/redlock': /^Clients 5 and 6 both hold the lock .* Before that, the clock of node 2 jumped forward by 90\.0 s at 5\.00 s\. Another possible cause: the link .* was cut at the start\.$/,
     'textbook/repeat_after_a_timeout': /^The total is 2 instead of 1\. Before that, TOTAL .* from node 0 to node 1 was lost at 1\.00 s\.$/,
     'textbook/three_generals': /^The property says that every loyal general does what the loyal commander orders, but general 1 does not\. Before that, TOLD .* from node 2 to node 1 was changed on its way\.$/,
 };
@@ -446,7 +446,7 @@ const impatientLock = (faults, more = '') => runOfText('impatient', `return scen
 function symptomsHideNoFault() {
     const told = (run) => viewer.explanationInWords(viewer.explain(run, viewer.mainViolation(run)));
     const expect = (run, expected, name) => claim(expected.test(told(run)), name, told(run));
-    expect(impatientLock('at("15ms", slow(1, "20ms"))'), /node 1 became slow at 15\.0 ms, and handled QUERY/, 'a timer keeps a slow node busy, too');
+    expect(impatientLock('at("15ms", slow(1, "20ms"))'), /node 1 became slow at 15\.0 ms, and had not handled QUERY/, 'a timer keeps a slow node busy, too');
     expect(impatientLock('at("15ms", cut(0, 1, { lasts = "20ms" })), delay("REQUEST", nth(2), "2ms")'),
         /the link from node 0 to node 1 was cut at 15\.0 ms/, 'a short delay does not hide a cut that has lost a message');
     expect(impatientLock('at("1ms", disk(0, { slow = "30ms" })), delay("QUERY", nth(1), "40ms")'), /QUERY .* was delayed by 40\.0 ms/, 'a disk that nothing uses delays no message');
@@ -495,7 +495,7 @@ function shortDelaysHideNoFault() {
     const drift = explanationOf(runOfText('short_drift', `return scenario { nodes = 3, run = mutex.coordinator { request_timeout = "20ms", lease = "1s" },
         workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "1090ms", entries = 1 },
         faults = { at(0, set_drift(1, "-10%")), when("GRANT", nth(1), cut(1, 0, { both = true, lasts = "2s" })), delay("REQUEST", nth(2), "4ms") } }`));
-    claim(/Before that, the clock of node 1 .*\. Another possible cause: REQUEST .* delayed by 4\.00 ms/.test(drift), 'a short delay comes after a drift, but is still named', drift);
+    claim(/Before that, the clock of node 1 .*\. Other possible causes: REQUEST .* delayed by 4\.00 ms/.test(drift), 'a short delay comes after a drift, but is still named', drift);
     const old = explanationOf(runOfText('old_pause', `return scenario { nodes = 4, run = mutex.coordinator { request_timeout = "15ms", alive_timeout = "10ms" },
         faults = { at(0, pause(3, { lasts = "300ms" })), delay("HOLD", nth(1), "14ms") }, processes = {
             process(1, function(p) p:sleep("10s") p:lock(0) p:sleep("100ms") p:unlock(0) end),

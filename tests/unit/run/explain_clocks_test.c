@@ -324,3 +324,13 @@ Test (explain_clocks, the_slow_clock_of_a_holder_lengthens_its_lease_not_a_short
         "at('20ms', cut(0, 1, { both = true, lasts = '60ms' })) } }",
         "lengthens a timeout of 40.0 ms", true);
 }
+
+/* The later violation of liveness must not decide how long the lease was. */
+Test (explain_clocks, a_drift_that_begins_during_a_lease_lengthens_only_its_rest) {
+    expect_words("return scenario { nodes = 3, duration = '2s', settle = '1s', run = "
+                 "mutex.coordinator { request_timeout = '20ms', lease = '1s' }, workload = "
+                 "lock_clients { clients = { 1, 2 }, think = '10ms', hold = '1500ms', entries = 1 "
+                 "}, faults = { at('15ms', cut(1, 0, { both = true })), "
+                 "at('900ms', set_drift(1, '-50%')) } }",
+                 "lengthens a timeout of 1.00 s to about 1.1", true);
+}
