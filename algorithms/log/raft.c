@@ -601,9 +601,10 @@ static void on_timer(dasim_node *self, uint32_t timer)
 /* After a crash, the node applies the log again from its beginning. */
 static void on_boot(dasim_node *self, bool recovering)
 {
+    (void)recovering;
     stable *kept = change(self);
     ((state *)self->state)->leader = DASIM_NO_NODE;
-    if (!recovering) {
+    if (kept->term == 0) { /* the storage can be new or lost, and term 0 has no votes */
         kept->voted = DASIM_NO_NODE;
     }
     save(self);

@@ -284,16 +284,36 @@ static bool name_fault(const process_graph *g, const world *w, GString *text)
     return false;
 }
 
+/* Returns true, and the wait, if the process is stuck and any node could have ended that. */
+static bool waits_for_any_node(const process *p, endless_wait *wait)
+{
+    const uint32_t others = p->body.object < STACK_MAX ? ~(UINT32_C(1) << p->body.object) : 0;
+    *wait = (endless_wait){p->node,           NOBODY, p->hopeless, UINT64_MAX, .ignored = others,
+                           .is_unasked = true};
+    return p->is_stuck && p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_ANY;
+}
+
+/* A loop can have begun long before the fault that has made it endless. */
+static void date_loops(process_graph *g, const world *w)
+{
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        endless_wait wait;
+        if (p->step == PROCESS_REPEATS && waits_for_any_node(p, &wait) &&
+            world_allows_check(w, g->nodes)) {
+            closeness closest;
+            const moment_of_run fault = setbacks_date(g->setbacks, w, &wait, &closest);
+            take_later(&p->hopeless, closest > FAULT_REMOTE ? fault : p->hopeless);
+        }
+    }
+}
+
 /* A process that waits for a message can be meant to do so. So faults are only possible causes. */
 static bool name_earlier_fault(const process_graph *g, const world *w, GString *text)
 {
     for (guint i = 0; i < g->processes->len; i++) {
-        const process *p = process_at(g, i);
-        if (p->is_stuck && p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_ANY) {
-            uint32_t others = p->body.object < STACK_MAX ? ~(UINT32_C(1) << p->body.object) : 0;
-            endless_wait wait = {p->node,           NOBODY,
-                                 p->hopeless,       UINT64_MAX,
-                                 .ignored = others, .is_unasked = true};
+        endless_wait wait;
+        if (waits_for_any_node(process_at(g, i), &wait)) {
             closeness closest;
             setbacks_date(g->setbacks, w, &wait, &closest);
             if (closest != NO_FAULT) {
@@ -520,6 +540,7 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
     process_graph_reduce(g, false);
     guint stuck = mark_stuck(g);
     const char *doubt = stuck == 0 ? mark_doubtful(g) : NULL;
+    date_loops(g, w);
     process_graph_date(g);
     const process *first = next_stuck(g);
     moment_of_run since = first ? first->hopeless : (moment_of_run){0};

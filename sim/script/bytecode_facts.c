@@ -107,6 +107,15 @@ static bool is_unread_selection(const body *b, size_t n, uint32_t value, origin 
            flow_ignores_table(b, n, value);
 }
 
+/* These global functions look like questions about the run, as p:leader() really is. */
+static bool returns_role(origin call)
+{
+    const text name = flow_callee(call);
+    return (text_is(name, "leader") || text_is(name, "coordinator") ||
+            text_is(name, "token_holder") || text_is(name, "role")) &&
+           origin_instruction(flow_function_called(call)).operation == OP_GETTABUP;
+}
+
 /* Instruction number n uses the register `value` as a condition or compares it. It counts if the
  * value is a field, an entry of a field, a global variable, or the result of a call. */
 static void report_comparison(const input *in, const body *b, size_t n, uint32_t value, fact f,
@@ -138,6 +147,11 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
     } else if (name == NULL && with == COMPARED_NIL &&
                (flow_object_of_call(from, "sync").in || flow_object_of_call(from, "has").in)) {
         read_compared_type(in, b, n, value, f, from, other);
+    } else if (name == NULL && with == COMPARED_OUTER && text_is(flow_callee(from), "state")) {
+        read_compared_type(in, b, n, value, f, from, other);
+    } else if (name == NULL && with == COMPARED_NIL && returns_role(from) &&
+               is_written_out(b, n, value, from)) {
+        report_name(in, (fact){FACT_TESTS_TARGET, f.line}, flow_callee(from), other, other);
     } else if (name == NULL && with == COMPARED_NEGATIVE &&
                (flow_object_of_call(from, "write").in || flow_object_of_call(from, "send").in ||
                 flow_object_of_call(from, "send_to").in || text_is(flow_callee(from), "state"))) {
@@ -202,15 +216,6 @@ static bool can_return_word(origin call)
            flow_object_of_call(call, "fetch_and_add").in ||
            (flow_object_of_call(call, "read").in &&
             (origin_instruction(call).b == 3 || origin_instruction(call).b == 4));
-}
-
-/* These global functions look like questions about the run, as p:leader() really is. */
-static bool returns_role(origin call)
-{
-    const text name = flow_callee(call);
-    return (text_is(name, "leader") || text_is(name, "coordinator") ||
-            text_is(name, "token_holder") || text_is(name, "role")) &&
-           origin_instruction(flow_function_called(call)).operation == OP_GETTABUP;
 }
 
 /* Instruction n uses the register `value` as a condition. */

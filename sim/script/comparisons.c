@@ -1022,12 +1022,8 @@ static void judge_node_field(judgement *j, const shape *state)
 /* state(i, "term"), which is a single value even if the field has several */
 static void judge_state_call(judgement *j, const shape *state)
 {
-    const shape *value = shape_member(state, j->fact->name);
-    sandbox_charge(j->L, state->count);
-    while (value && (value->kind == SHAPE_ROW || value->kind == SHAPE_LIST)) {
-        value = value->parts;
-    }
-    if (value && shape_is_leaf(value)) {
+    const shape *table = NULL, *value = flat_field(j->L, state, j->fact->name, &table);
+    if (value) {
         judge(j, value, 0);
     }
 }
@@ -1099,7 +1095,14 @@ void comparison_check_length_in_watcher(const data_search *s, int watcher, const
     }
 }
 
-void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f)
+/* "role" of "raft.role". The fields of other components then count, too, which refuses less. */
+static const char *without_component(const char *field)
+{
+    const char *dot = strrchr(field, '.');
+    return dot ? dot + 1 : field;
+}
+
+static void check_in_watcher(const data_search *s, int watcher, const fact *f)
 {
     lua_State *L = s->L;
     const script *of = script_of(L);
@@ -1135,6 +1138,18 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
     }
 }
 
+void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f)
+{
+    value_path path = *f->path;
+    fact plain = *f;
+    if (path.count > 2 && strcmp(path.steps[0], "nodes") == 0) {
+        g_strlcpy(path.steps[2], without_component(f->path->steps[2]), sizeof path.steps[2]);
+        plain.path = &path;
+        plain.name = without_component(f->name);
+    }
+    check_in_watcher(s, watcher, &plain);
+}
+
 void comparison_check_state(lua_State *L, const fact *f)
 {
     const GPtrArray *components = script_of(L)->components;
@@ -1142,12 +1157,14 @@ void comparison_check_state(lua_State *L, const fact *f)
     g_snprintf(path.root, sizeof path.root, "state(..., \"%.40s\")", f->name);
     fact of_call = *f;
     of_call.path = &path;
-    judgement j = {L, &of_call};
+    of_call.name = without_component(f->name);
+    judgement j = {L, &of_call, .is_nobody = compares_with_nobody(f)};
     luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
-    check_value_name(L, f, f->name);
+    check_value_name(L, &of_call, of_call.name);
     judge_components(&j, judge_state_call);
-    if (j.wrong == NULL && !j.can_be_right && strcmp(f->name, "up") == 0) {
-        judge_built_in(&j, SHAPE_SWITCH);
+    const bool is_up = strcmp(f->name, "up") == 0;
+    if (j.wrong == NULL && !j.can_be_right && (is_up || strcmp(f->name, "crashes") == 0)) {
+        judge_built_in(&j, is_up ? SHAPE_SWITCH : SHAPE_NUMBER);
     }
     /* In an algorithm that does not run, the field can have another type. */
     const bool has_variants = script_of(L)->algorithms->len > components->len;

@@ -486,7 +486,7 @@ static void on_fact(void *context, const fact *f)
     }
     if (f->kind == FACT_TESTS_TARGET && !can_have_own_method(&script_of(L)->text, f->name)) {
         fail_at(L, f->line,
-                "%s() always counts as true: it becomes a node only in an action; read the state "
+                "%s() is never nil or false: it becomes a node only in an action; read the state "
                 "of the node instead",
                 f->name);
     }

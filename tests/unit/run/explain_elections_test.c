@@ -363,3 +363,12 @@ Test (explain_elections, a_log_without_a_leader_names_dropped_messages) {
                  "drop({ sent = true }, each()) } }",
                  "since the start; but drop() has removed messages", true);
 }
+
+Test (explain_elections, a_node_of_raft_that_has_lost_its_storage_has_not_voted) {
+    expect_words(
+        "property('p', 'q', function(run) if state(1, 'up') and state(1, 'term') == 0 and "
+        "state(1, 'voted') ~= nobody then return 'a vote in term 0' end end, { at = 'any' }) "
+        "return scenario { nodes = 3, run = log.raft {}, duration = '1s', faults = { "
+        "at('1ms', crash(1, { lasts = '2ms', stable = 'lost' })) } }",
+        "a vote in term 0", false);
+}

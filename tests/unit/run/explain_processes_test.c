@@ -342,3 +342,12 @@ Test (explain_processes, the_end_of_settle_is_no_violation_for_a_holder_that_goe
         g_free(text);
     }
 }
+
+/* Without the crash, the lease expires, and b receives the resource. */
+Test (explain_processes, a_loop_is_not_without_hope_before_the_fault_that_is_its_cause) {
+    expect_words("return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '10ms', "
+                 "lease = '2s' }, faults = { at('1500ms', crash(0)) }, processes = { "
+                 "process(1, function(p) p:lock(0) end), process(2, function(p) p:sleep('5ms') "
+                 "while not p:lock(0, { timeout = '20ms' }) do end end) } }",
+                 "in an endless loop; from 1.50 s on", true);
+}
