@@ -18,6 +18,7 @@ typedef struct judgement {
     bool is_nobody;     /* it is compared with nobody */
     bool is_whole_node; /* it is compared with run.nodes[i] */
     bool is_with_table; /* it is certain to be compared with a table outside of the function */
+    uint32_t others;    /* a bit for each component that a name such as "raft.role" excludes */
     const shape *wrong; /* a declaration for which the comparison is a mistake */
     bool can_be_right;
     bool is_in_c; /* `wrong` is a field of a module in C */
@@ -952,14 +953,14 @@ static void check_crashes(lua_State *L, const fact *f)
 
 /* The names of the values of a field of a module in C; NULL if it has none, or if several
  * components have such a field. */
-static const char *const *value_names(const script *of, const char *name)
+static const char *const *value_names(const script *of, const char *name, uint32_t others)
 {
     const char *const *values = NULL;
     uint32_t count = 0;
     for (uint32_t i = 0; i < 2 * of->out->world.stack_size; i++) {
         const dasim_algorithm *a = of->out->world.stack[i / 2].algorithm;
         for (const dasim_field *f = i % 2 ? a->stable : a->state; f && f->name; f++) {
-            if (strcmp(f->name, name) == 0) {
+            if (strcmp(f->name, name) == 0 && !(others >> i / 2 & 1)) {
                 values = scenario_components_in_lua(of->out) >> i / 2 & 1 ? NULL : f->values;
                 count++;
             }
@@ -981,11 +982,13 @@ static bool has_param_without_number(const scenario *s)
 /* run.nodes[i].phase[0] == "held". A property can serve several algorithms. So a name that
  * resembles no right one is a mistake only if the file has no sign of another algorithm, and
  * compares nothing with a right name. */
-static void check_value_name(lua_State *L, const fact *f, const char *name)
+static void check_value_name(const judgement *j, const char *name)
 {
+    lua_State *L = j->L;
+    const fact *f = j->fact;
     const script *of = script_of(L);
     const bool is_text = f->kind != FACT_FINDS && f->with == COMPARED_TEXT;
-    const char *const *values = is_text ? value_names(of, name) : NULL;
+    const char *const *values = is_text ? value_names(of, name, j->others) : NULL;
     if (values == NULL || g_strv_contains(values, f->text) ||
         source_can_declare_text(&of->text, f->text) ||
         source_assigns_field(&of->text, NULL, name)) {
@@ -1028,6 +1031,16 @@ static void judge_state_call(judgement *j, const shape *state)
     }
 }
 
+static bool is_excluded(const judgement *j, const lua_component *c)
+{
+    const world_config *config = &script_of(j->L)->out->world;
+    bool is = false;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        is |= config->stack[i].algorithm == &c->algorithm && (j->others >> i & 1);
+    }
+    return is;
+}
+
 /* Calls `judge_state` for the state and the stable storage of each component in Lua, and then of
  * each module in C. check_value_name() judges the names of the values of a module. */
 static void judge_components(judgement *j, void (*judge_state)(judgement *, const shape *))
@@ -1036,15 +1049,17 @@ static void judge_components(judgement *j, void (*judge_state)(judgement *, cons
     const fact *f = j->fact;
     for (guint i = 0; i < of->components->len; i++) {
         const lua_component *c = of->components->pdata[i];
-        judge_state(j, &c->state);
-        judge_state(j, &c->stable);
+        if (!is_excluded(j, c)) {
+            judge_state(j, &c->state);
+            judge_state(j, &c->stable);
+        }
     }
     if (j->wrong || (f->kind != FACT_COMPARES && f->kind != FACT_COMPARES_STATE) ||
         can_choose_module(of) || source_assigns_field(&of->text, NULL, f->name)) {
         return;
     }
     for (uint32_t i = 0; i < 2 * of->out->world.stack_size; i++) {
-        if (!(scenario_components_in_lua(of->out) >> i / 2 & 1)) {
+        if (!((scenario_components_in_lua(of->out) | j->others) >> i / 2 & 1)) {
             judge_state(j, state_shape(j->L, i / 2, i % 2));
         }
     }
@@ -1095,20 +1110,33 @@ void comparison_check_length_in_watcher(const data_search *s, int watcher, const
     }
 }
 
-/* "role" of "raft.role". The fields of other components then count, too, which refuses less. */
-static const char *without_component(const char *field)
+/* Returns "role" for "raft.role", and sets a bit in `others` for each other algorithm. */
+static const char *without_component(lua_State *L, const char *field, uint32_t *others)
 {
-    const char *dot = strrchr(field, '.');
+    const world_config *config = &script_of(L)->out->world;
+    const char *dot = strrchr(field, '.'), *owner = dot;
+    while (owner && owner > field && owner[-1] != '.') {
+        owner--;
+    }
+    for (uint32_t i = 0; dot && i < config->stack_size; i++) {
+        const char *name = config->stack[i].algorithm->name;
+        const size_t size = (size_t)(dot - owner);
+        *others |= (uint32_t)(strlen(name) != size || memcmp(name, owner, size) != 0) << i;
+    }
     return dot ? dot + 1 : field;
 }
 
-static void check_in_watcher(const data_search *s, int watcher, const fact *f)
+static void check_in_watcher(const data_search *s, int watcher, const fact *f, uint32_t others)
 {
     lua_State *L = s->L;
     const script *of = script_of(L);
     const value_path *path = f->path;
-    judgement j = {L, f, .is_copy = true, .is_nobody = compares_with_nobody(f),
-                   .is_whole_node = compares_with_node(f)};
+    judgement j = {L,
+                   f,
+                   .is_copy = true,
+                   .is_nobody = compares_with_nobody(f),
+                   .is_whole_node = compares_with_node(f),
+                   .others = others};
     luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
     sandbox_charge(L, 2 * OPERATIONS_MAX * of->out->world.stack_size);
     bool is_run = starts_at_run(s, watcher, path);
@@ -1122,7 +1150,7 @@ static void check_in_watcher(const data_search *s, int watcher, const fact *f)
         check_entry(L, f);
     } else if (is_run && path->count > 2 && strcmp(path->steps[0], "nodes") == 0) {
         check_crashes(L, f);
-        check_value_name(L, f, path->steps[2]);
+        check_value_name(&j, path->steps[2]);
         judge_nodes(&j);
     } else if (is_run && path->count > 2) {
         judge_operations(&j, path->steps[0]);
@@ -1131,7 +1159,9 @@ static void check_in_watcher(const data_search *s, int watcher, const fact *f)
         refuse(&j, j.wrong);
     }
     for (guint i = 0; i < of->components->len && !j.can_be_right; i++) {
-        check_spelling(&j, of->components->pdata[i]);
+        if (!is_excluded(&j, of->components->pdata[i])) {
+            check_spelling(&j, of->components->pdata[i]);
+        }
     }
     if (f->with == COMPARED_TEXT && strcmp(path->steps[path->count - 1], "name") == 0) {
         check_operation_name(L, f, is_run);
@@ -1142,12 +1172,14 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
 {
     value_path path = *f->path;
     fact plain = *f;
+    uint32_t others = 0;
     if (path.count > 2 && strcmp(path.steps[0], "nodes") == 0) {
-        g_strlcpy(path.steps[2], without_component(f->path->steps[2]), sizeof path.steps[2]);
+        g_strlcpy(path.steps[2], without_component(s->L, f->path->steps[2], &others),
+                  sizeof path.steps[2]);
         plain.path = &path;
-        plain.name = without_component(f->name);
+        plain.name = without_component(s->L, f->name, &(uint32_t){0});
     }
-    check_in_watcher(s, watcher, &plain);
+    check_in_watcher(s, watcher, &plain, others);
 }
 
 void comparison_check_state(lua_State *L, const fact *f)
@@ -1157,10 +1189,10 @@ void comparison_check_state(lua_State *L, const fact *f)
     g_snprintf(path.root, sizeof path.root, "state(..., \"%.40s\")", f->name);
     fact of_call = *f;
     of_call.path = &path;
-    of_call.name = without_component(f->name);
     judgement j = {L, &of_call, .is_nobody = compares_with_nobody(f)};
+    of_call.name = without_component(L, f->name, &j.others);
     luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
-    check_value_name(L, &of_call, of_call.name);
+    check_value_name(&j, of_call.name);
     judge_components(&j, judge_state_call);
     const bool is_up = strcmp(f->name, "up") == 0;
     if (j.wrong == NULL && !j.can_be_right && (is_up || strcmp(f->name, "crashes") == 0)) {

@@ -2,6 +2,7 @@
 local text = param("text", "none")
 local all = param("all", true, "also the parts that dasim explore refuses")
 local name = text:match("\27.*\n[^#]") or text
+local case = text:match("<img.*%(b%)") or text:match("%a+")
 
 if all then
   property("own", name, function() return text end)
@@ -31,5 +32,5 @@ return scenario {
     end),
   },
   faults = all and { at("500ms", kill("c" .. name)) } or nil,
-  reach = all and { [text:match("<img.*%(b%)") or text:match("%a+")] = function() return true end } or nil,
+  reach = all and { [case] = function() return true end } or nil,
 }

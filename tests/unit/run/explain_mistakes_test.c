@@ -425,3 +425,16 @@ Test (explain_mistakes, and_and_or_can_choose_a_target) {
         "{ at('5ms', crash(victim(true))), at('500ms', crash(other and leader() or 1)) } }",
         "agreement_on_leader", true);
 }
+
+#define ABOVE_BULLY_WITH_PROPERTY(condition)                                                       \
+    "local a = algorithm { name = 'a', uses = { 'election' }, state = { leader = false }, "        \
+    "on_indication = { LEADER = function(me, m) me.leader = m.leader == me.id end } } "            \
+    "property('p', 'q', function(run) if " condition " then return 'none' end end) "               \
+    "return scenario { nodes = 2, run = a { election = election.bully {} }, duration = '1s' }"
+
+Test (explain_mistakes, a_field_with_the_name_of_its_algorithm_has_the_type_of_that_one) {
+    expect_words(ABOVE_BULLY_WITH_PROPERTY("state(0, 'bully.leader') == nobody"), "p holds", true);
+    expect_words(ABOVE_BULLY_WITH_PROPERTY("run.nodes[0]['bully.leader'] == nobody"), "p holds",
+                 true);
+    expect_words(ABOVE_BULLY_WITH_PROPERTY("state(0, 'a.leader') == true"), "p holds", true);
+}
