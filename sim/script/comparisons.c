@@ -1110,20 +1110,17 @@ void comparison_check_length_in_watcher(const data_search *s, int watcher, const
     }
 }
 
-/* Returns "role" for "raft.role", and sets a bit in `others` for each other algorithm. */
+/* Returns "role" for "raft.role", and sets a bit in `others` for each other component. */
 static const char *without_component(lua_State *L, const char *field, uint32_t *others)
 {
     const world_config *config = &script_of(L)->out->world;
-    const char *dot = strrchr(field, '.'), *owner = dot;
-    while (owner && owner > field && owner[-1] != '.') {
-        owner--;
+    const char *plain = field;
+    for (uint32_t i = 0; strchr(field, '.') && i < config->stack_size; i++) {
+        const char *own = name_without_owner(L, config, i, field);
+        plain = own != field ? own : plain;
+        *others |= (uint32_t)(own == field) << i;
     }
-    for (uint32_t i = 0; dot && i < config->stack_size; i++) {
-        const char *name = config->stack[i].algorithm->name;
-        const size_t size = (size_t)(dot - owner);
-        *others |= (uint32_t)(strlen(name) != size || memcmp(name, owner, size) != 0) << i;
-    }
-    return dot ? dot + 1 : field;
+    return plain;
 }
 
 static void check_in_watcher(const data_search *s, int watcher, const fact *f, uint32_t others)
