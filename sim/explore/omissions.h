@@ -1,6 +1,6 @@
 /*
  * Runs that a search leaves out although its faults allow them. It notes each kind when it meets a
- * step that has such runs, and its result names the kind: see scope.c and confirm.c.
+ * step that has such runs, and its result names the kind: see scope.c and confirm_reasons.c.
  */
 #ifndef DASIM_EXPLORE_OMISSIONS_H
 #define DASIM_EXPLORE_OMISSIONS_H
