@@ -315,6 +315,7 @@ typedef enum fault_effect {
     EFFECT_IS_PENDING, /* a crash waits for a handler that sends enough, a request for its node */
     EFFECT_REPLACED,   /* such a crash was replaced by another crash of its node */
     EFFECT_NO_SYNC,    /* it needs a disk, but no algorithm has used one */
+    EFFECT_IDLE_DISK,  /* disks are in use, but its node has not synced while it lasted */
     EFFECT_SPARED,     /* a rule with a probability has spared all messages that it has counted */
     EFFECT_WASTED,     /* all messages that a rule has hit were lost anyway */
     EFFECT_UNCHANGED,  /* all messages that a change() has hit had its values already */

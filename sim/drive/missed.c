@@ -32,7 +32,16 @@ static bool needs_disk(const action *a)
             (a->lose_stable == STABLE_UNSYNCED_LOST || a->lose_stable == STABLE_TORN));
 }
 
-static bool fault_is_missed(const world *w, const fault *f, const fault_progress *p,
+/* A sync during another fault of this disk counts, too. `is_of_act`: the action stands for all
+ * that a line has given to act(), which can have different nodes. */
+static bool has_idle_disk(const world *w, const action *a, bool is_of_act)
+{
+    const uint32_t node = a->who.kind == TARGET_NODE && !is_of_act ? a->who.number : NOBODY;
+    return a->kind == ACTION_DISK && disk_has_fault(&a->disk) &&
+           !world_has_synced_in_fault(w, node);
+}
+
+static bool fault_is_missed(const world *w, const fault *f, const fault_progress *p, bool is_of_act,
                             missed_fault *out)
 {
     bool waits = f->trigger == TRIGGER_WHEN;
@@ -58,6 +67,10 @@ static bool fault_is_missed(const world *w, const fault *f, const fault_progress
         out->effect = EFFECT_NO_SYNC;
         return true;
     }
+    if (p->effect == EFFECT_DONE && has_idle_disk(w, &f->action, is_of_act)) {
+        out->effect = EFFECT_IDLE_DISK;
+        return true;
+    }
     if (p->effect == EFFECT_DONE) { /* a single request to all nodes means those that are up */
         return p->has_missed_loss || (p->count > 1 && p->made < p->requests);
     }
@@ -80,7 +93,7 @@ static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault 
     uint32_t planned = c->fault_count + c->rule_count;
     if (i >= planned) {
         const action_line *line = &g_array_index(f->action_lines, action_line, i - planned);
-        return fault_is_missed(w, &line->fault, &line->progress, out);
+        return fault_is_missed(w, &line->fault, &line->progress, true, out);
     }
     const fault_progress *p = &fault_state_of(f, w)->progress[i];
     if (i >= c->fault_count) {
@@ -89,7 +102,7 @@ static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault 
         return rule_is_missed(rule, p, has_begun, out);
     }
     const fault *t = &c->faults[i];
-    bool is = fault_is_missed(w, t, p, out);
+    bool is = fault_is_missed(w, t, p, false, out);
     out->has_no_time = is && t->draw_first && fault_first_time(f, i) > t->until;
     if (is && t->draw_first && out->at == t->at) {
         out->at = fault_first_time(f, i);

@@ -22,10 +22,11 @@ typedef struct node_disk {
     disk_config config;
     int64_t busy_until;
     uint64_t draws;
-    uint64_t has_copy;     /* a bit for each component whose dasim_sync() has succeeded */
-    uint32_t planned_loss; /* stable_loss: see disk_plan_loss() */
-    uint32_t sector;       /* see world_set_sector() */
-    uint64_t has_failed;   /* a sync has failed while the disk was broken */
+    uint64_t has_copy;      /* a bit for each component whose dasim_sync() has succeeded */
+    uint32_t planned_loss;  /* stable_loss: see disk_plan_loss() */
+    uint32_t sector;        /* see world_set_sector() */
+    uint32_t has_failed;    /* a sync has failed while the disk was broken */
+    uint32_t has_met_fault; /* there was a sync while the disk had a fault */
 } node_disk;
 
 static size_t disk_stride(const world *w)
@@ -145,6 +146,7 @@ bool disk_sync(world *w, uint32_t node, uint32_t component)
     node_disk *d = disk_of(w, node);
     w->synced |= 1u << component;
     w->syncs++;
+    d->has_met_fault |= disk_has_fault(&d->config);
     if (d->config.slow > 0) {
         take_time(w, node, d);
     }
@@ -169,6 +171,15 @@ void disk_renew_copy(world *w, uint32_t node, uint32_t component)
 bool world_has_synced(const world *w)
 {
     return w->synced != 0;
+}
+
+bool world_has_synced_in_fault(const world *w, uint32_t node)
+{
+    bool has = false;
+    for (uint32_t i = 0; w->disks && i < w->node_count && !has; i++) {
+        has = (node == NOBODY || node == i) && disk_of(w, i)->has_met_fault;
+    }
+    return has;
 }
 
 uint32_t world_syncs(const world *w)
@@ -204,6 +215,11 @@ bool disk_always_fails(const disk_config *config)
 {
     enum { ALL = 1000000000 }; /* in ppb */
     return config->full || config->fails >= ALL;
+}
+
+bool disk_has_fault(const disk_config *config)
+{
+    return config->full || config->fails > 0 || config->slow > 0;
 }
 
 bool world_disk_is_broken(const world *w, uint32_t node)
@@ -243,11 +259,10 @@ void world_disk(world *w, uint32_t node, const disk_config *config)
                  : unit == PPM   ? "ppm"
                                  : "ppb");
     }
-    bool works = config->slow == 0 && config->fails == 0;
     int size = snprintf(text, sizeof text, DISK_NOTE "%s%s%s",
-                        config->full ? "is full"
-                        : works      ? "works again"
-                                     : "has a fault",
+                        config->full             ? "is full"
+                        : disk_has_fault(config) ? "has a fault"
+                                                 : "works again",
                         config->full ? "" : slow, config->full ? "" : fails);
     emit(w, RECORD_NOTE, 0, node, NOBODY, NOBODY, w->cause, text, (uint32_t)size, REASON_NONE);
 }

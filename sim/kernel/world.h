@@ -428,7 +428,9 @@ uint32_t world_not_torn(const world *w);
 /* A bit for each component with writes that are not on the disk of the node. Not after
  * world_keep_unsynced(). */
 uint32_t world_unsynced_components(const world *w, uint32_t node);
-bool world_has_drawn(const world *w);             /* has an algorithm called dasim_random()? */
+bool world_has_drawn(const world *w); /* has an algorithm called dasim_random()? */
+/* Has the node called dasim_sync() while its disk had a fault? NOBODY: has any node? */
+bool world_has_synced_in_fault(const world *w, uint32_t node);
 uint32_t world_syncs(const world *w);             /* calls of dasim_sync(), modulo 2^32 */
 bool world_has_synced(const world *w);            /* has an algorithm called dasim_sync()? */
 uint64_t world_events(const world *w);            /* number of events that have been handled */
@@ -634,6 +636,7 @@ typedef struct disk_config {
     int64_t fails; /* ppb of the calls */
     bool full;     /* all fail */
 } disk_config;
+bool disk_has_fault(const disk_config *config);
 bool disk_always_fails(const disk_config *config);
 void world_disk(world *w, uint32_t node, const disk_config *config);
 void world_recover(world *w, uint32_t node); /* also starts a node of `late` */

@@ -207,6 +207,9 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
                       : " completely: the crash lost no writes, because no me:sync() or "
                         "dasim_sync() had succeeded before it");
         break;
+    case EFFECT_IDLE_DISK:
+        g_string_append(text, ": it hit no write, because its node did not sync while it lasted");
+        break;
     case EFFECT_SPARED:
         g_string_append(text, ": its `probability` spared ");
         g_string_append(text, missed->seen == 1 ? "the message" : "all ");

@@ -1,6 +1,6 @@
 /* A crash can lose what was written after the last dasim_sync(), whoever requests it. A run in
  * which nobody can request it makes no copies (sim/run/session.c). */
-#include "test_run.h"
+#include "explanations.h"
 
 #include <criterion/criterion.h>
 
@@ -150,4 +150,31 @@ Test (disk, after_a_crash_before_a_sync_no_component_above_syncs) {
         0, false);
     cr_expect_str_eq(printed, "done;0;0;");
     g_free(printed);
+}
+
+Test (disk, a_fault_that_hits_no_sync_is_listed_as_missed) {
+    static const struct {
+        const char *fault;
+        bool is_missed;
+    } cases[] = {
+        {"at('0.5ms', disk(0, { full = true, lasts = '1ms' }))", false},
+        {"at('3ms', disk(0, { full = true }))", true},
+        {"at('3ms', disk(0, { slow = '1ms' }))", true},
+        {"at('3ms', disk(random_node(), { fails = '50%' }))", true},
+        {"at('0.5ms', disk(0, { slow = '1us' })), at('3ms', disk(0, {}))", false},
+        {"at('0.5ms', disk(0, { slow = '1us' })), at('0.5ms', disk(1, { slow = '1us' }))", true},
+        {"at('0.5ms', call(function() for i = 1, 0, -1 do "
+         "act(disk(i, { slow = '1us', lasts = '5ms' })) end end))",
+         false},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "local a = algorithm { name = 'a', requests = { GO = {} }, stable = { n = 0 }, "
+            "on_request = { GO = function(me) me.n = 1 me:sync() end } } "
+            "return scenario { nodes = 2, run = a {}, duration = '9ms', "
+            "faults = { at('1ms', request(0, 'GO')), %s } }",
+            cases[i].fault);
+        expect_words(text, "its node did not sync while it lasted", cases[i].is_missed);
+        g_free(text);
+    }
 }
