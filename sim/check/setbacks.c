@@ -85,11 +85,6 @@ static void end_pause(setbacks *s, uint32_t node)
     }
 }
 
-static uint64_t key_of_link(uint32_t from, uint32_t to)
-{
-    return (uint64_t)(from + 1) << 32 | (to + 1); /* NOBODY becomes 0 */
-}
-
 static void keep_fault(setbacks *s, uint64_t fault, const record *r)
 {
     if (map_count(&s->faults) < REMOTE_FAULTS_MAX && !map_find(&s->faults, fault)) {

@@ -72,6 +72,11 @@ enum {
 };
 enum { CUT_BOTH_WAYS = 1 }; /* the `type` of a record in `faults` */
 
+static inline uint64_t key_of_link(uint32_t from, uint32_t to)
+{
+    return (uint64_t)(from + 1) << 32 | (to + 1); /* NOBODY becomes 0 */
+}
+
 static inline uint64_t key_of_pair(uint32_t a, uint32_t b)
 {
     return (uint64_t)MIN(a, b) << 32 | MAX(a, b);

@@ -176,6 +176,17 @@ static bool is_of_outage(const record *loss)
            loss->reason == REASON_PARTITION;
 }
 
+/* A cut or partition has lost a message from the wrong node to the right leader, and still lasts.
+ * Then the node could not agree even without the messages that it has missed itself. */
+static bool separates_from_leader(const ranking *k, const record *loss)
+{
+    const endless_wait *wait = k->wait;
+    return wait->is_election && loss->node == wait->node && loss->peer == wait->leader &&
+           loss->number >= wait->agreed &&
+           (loss->reason == REASON_CUT || loss->reason == REASON_PARTITION) &&
+           setback_lasts(k->world, loss);
+}
+
 static void rank_way(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
@@ -186,7 +197,9 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     const bool has_survived = k->wait->resource == NOBODY && is_of_outage(&first.record) &&
                               first.fault == last.fault && was_served_despite(k->of, &first);
     const closeness most = has_survived ? FAULT_SURVIVED : FAULT_DIRECT;
-    if (!is_tolerated(k, &first)) {
+    if (separates_from_leader(k, &first.record)) {
+        rank(k, &first, FAULT_DIRECT);
+    } else if (!is_tolerated(k, &first)) {
         rank(k, &first, MIN(most, closeness_of_loss(k->of, k->wait, &first)));
     }
     /* Repetitions can go on until the run ends, so the last one says nothing about the time. */
@@ -365,11 +378,14 @@ static bool is_unnoticed(const setbacks *s, const endless_wait *wait, const reco
            setbacks_is_unnoticed(s, r);
 }
 
-/* Is it the cut of one link that works again, and between whose nodes no message was lost? */
+/* Is it the cut of one link that has ended, and between whose nodes no message was lost? A
+ * partition can separate them now. */
 static bool is_harmless_cut(const setbacks *s, const world *w, const record *r)
 {
     return r->kind == RECORD_LINKS && r->reason != REASON_PARTITION && r->node != NOBODY &&
-           r->peer != NOBODY && world_is_reachable(w, r->node, r->peer) &&
+           r->peer != NOBODY &&
+           (world_is_reachable(w, r->node, r->peer) ||
+            !map_find(&s->cuts, key_of_link(r->node, r->peer))) &&
            !map_find(&s->lossy_pairs, key_of_pair(r->node, r->peer));
 }
 

@@ -36,11 +36,15 @@ void put_lone_detector(page *p, const scenario *s, const run_result *r, uint32_t
                                 !world_has_link(r->world, d->first_mistaken, d->first_mistake.node);
         put_remark(p, "lone_detector", "wrong suspicions",
                    g_strdup_printf("%s has suspected a node that was up %" PRIu64
-                                   " time%s, first node %" PRIu32 " on node %" PRIu32
+                                   " time%s%s, first node %" PRIu32 " on node %" PRIu32
                                    " at %s%s; no property of dasim checks a "
                                    "failure detector",
                                    s->world.stack[component].algorithm->name, d->mistakes,
-                                   plural_s(d->mistakes), d->first_mistaken, d->first_mistake.node,
+                                   plural_s(d->mistakes),
+                                   r->epilogue.record > 0 && world_now(r->world) > r->epilogue.at
+                                       ? " in the whole run"
+                                       : "",
+                                   d->first_mistaken, d->first_mistake.node,
                                    duration_format(d->first_mistake.at).text,
                                    lacks_link ? ", to which it has no link: set routing" GLUE
                                                 "=" GLUE "\"shortest\""

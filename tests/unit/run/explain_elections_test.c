@@ -372,3 +372,9 @@ Test (explain_elections, a_node_of_raft_that_has_lost_its_storage_has_not_voted)
         "at('1ms', crash(1, { lasts = '2ms', stable = 'lost' })) } }",
         "a vote in term 0", false);
 }
+
+Test (explain_elections, a_partition_from_the_right_leader_comes_before_a_harmless_cut) {
+    expect_words(ALONE("election.bully { failure_detector = failure_detector.heartbeat {} }",
+                       "at('90ms', cut(0, 1, { both = true })), at('100ms', partition({ 2 }))"),
+                 "possible cause: the network was split at 100 ms", true);
+}

@@ -456,3 +456,11 @@ Test (explain_losses, the_crash_of_a_holder_does_not_hide_its_earlier_deadlock) 
                  "faults = { at('5s', crash(1)) } }",
                  "since 2.00 ms; node 1 was in a deadlock from 2.00 ms until its crash", true);
 }
+
+Test (explain_losses, a_later_partition_does_not_make_a_harmless_cut_a_cause) {
+    expect_words(
+        "return scenario { nodes = 4, run = mutex.token_ring {}, "
+        "workload = lock_clients { think = '10ms', hold = '5ms', entries = 10 }, faults = { "
+        "at('10ms', cut(1, 3, { lasts = '5ms' })), at('100ms', partition({ 0, 1 })) } }",
+        "also possible", false);
+}

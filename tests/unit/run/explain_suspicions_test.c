@@ -235,3 +235,9 @@ Test (explain_suspicions, an_algorithm_without_timers_has_the_timeouts_of_its_de
     expect_words(WRONG_ABOVE_DETECTOR("at('100ms', pause(0, { lasts = '300ms' }))"),
                  "a assumes that", true);
 }
+
+Test (explain_suspicions, the_count_says_that_it_includes_the_time_that_a_property_adds) {
+    expect_words("property('p', 'is true', function() end) " ALONE("failure_detector.heartbeat {}",
+                                                                   "at('100ms', partition({ 2 }))"),
+                 "4 times in the whole run", true);
+}
