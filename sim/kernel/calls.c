@@ -20,11 +20,12 @@ static NOINLINE void calls_grow(world *w)
     w->call_first = 0;
 }
 
-static NOINLINE void keep_long_argument(waiting_call *c, const void *arg, size_t size)
+static NOINLINE void keep_long_argument(world *w, waiting_call *c, const void *arg, size_t size)
 {
     void *to = c->arg;
     if (size > ARGUMENT_INLINE) {
         to = c->block = kernel_allocate(size);
+        w->call_bytes += size;
     }
     memcpy(to, arg, size);
 }
@@ -47,7 +48,7 @@ void call_push(world *w, uint32_t node, uint32_t component, bool is_request, uin
     if (LIKELY(size <= SHORT_COPY_MAX)) {
         short_copy(c->arg, arg, size);
     } else {
-        keep_long_argument(c, arg, size);
+        keep_long_argument(w, c, arg, size);
     }
 }
 
@@ -83,6 +84,7 @@ static ALWAYS_INLINE const void *call_take(world *w, component_call *call)
         view_reserve(w, call->size);
         arg = input_set(w, first->block, call->size, 0);
         free(first->block);
+        w->call_bytes -= call->size;
     }
     w->call_first = (w->call_first + 1) & (w->call_capacity - 1);
     w->call_count--;

@@ -692,6 +692,8 @@ static bool has_all_values(dasim_node *self, const dasim_message *o, const void 
     return true;
 }
 
+enum { WAITING_ARGUMENTS_MIB = 256 };
+
 /* Can `component` receive this request, or send this indication? */
 static bool can_pass(dasim_node *self, uint32_t component, bool is_request, uint32_t op,
                      const void *arg, size_t size)
@@ -700,6 +702,12 @@ static bool can_pass(dasim_node *self, uint32_t component, bool is_request, uint
     if (UNLIKELY(size > ARGUMENT_MAX)) {
         return misuse(self, "it passed an argument of %zu bytes, but the maximum is %d", size,
                       ARGUMENT_MAX);
+    }
+    if (UNLIKELY(w->call_bytes > WAITING_ARGUMENTS_MIB << 20)) {
+        return misuse(self,
+                      "the requests and indications that wait for the end of a handler need more "
+                      "than %d MiB; is there an endless loop?",
+                      WAITING_ARGUMENTS_MIB);
     }
     if (!is_readable(self, arg, size)) {
         return false;

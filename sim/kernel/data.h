@@ -474,6 +474,7 @@ struct world {
 
     waiting_call *calls; /* ring buffer; empty between events */
     uint32_t call_first, call_count, call_capacity;
+    uint64_t call_bytes; /* of their arguments that are longer than ARGUMENT_INLINE */
     int64_t alarm_delay; /* how long the alarm that is being handled has waited; otherwise 0 */
     post *posts;
     uint32_t posts_done, post_count, post_capacity;

@@ -463,6 +463,11 @@ const char *analysis_value(const analysis_cell *c, const char *name)
                                                  : NULL;
 }
 
+const char *analysis_visible(const char *value)
+{
+    return *value ? value : "\"\"";
+}
+
 bool analysis_has_name(GPtrArray *names, const char *name)
 {
     return g_ptr_array_find_with_equal_func(names, name, g_str_equal, NULL);

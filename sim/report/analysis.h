@@ -120,6 +120,8 @@ void analysis_free(analysis *a); /* NULL is allowed */
 const char *analysis_parameter(const analysis_cell *c, const char *name);
 /* The same, but "none" for a cell without ANALYSIS_CHAOS, and "new" without ANALYSIS_MODULES. */
 const char *analysis_value(const analysis_cell *c, const char *name);
+/* The value of a parameter for a table or a legend: an empty one is two quotation marks. */
+const char *analysis_visible(const char *value);
 /* The value of a parameter that no cell sets; NULL if the cell has no such parameter. */
 const char *analysis_default(const analysis_cell *c, const char *name);
 

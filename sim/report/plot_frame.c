@@ -248,7 +248,7 @@ static bool needs_name(const plot_axis *axis, const char *value)
 {
     static const char *const switches[] = {"true", "false", "on", "off", "yes", "no", NULL};
     bool needs = axis->is_number || axis->name[0] == '-' /* as in --chaos=all */ ||
-                 g_strv_contains(switches, value);
+                 *value == '\0' || g_strv_contains(switches, value);
     for (guint i = 0; i < axis->values->len; i++) {
         needs |= g_ascii_isdigit(*(const char *)axis->values->pdata[i]);
     }
@@ -261,18 +261,18 @@ char *plot_series_name(const plot_frame *f, const plot_axis *y, const analysis_c
     const char *absent = NULL; /* names a line that has no value for any of its parameters */
     for (guint i = 0; i < f->axes->len; i++) {
         const plot_axis *axis = f->axes->pdata[i];
-        const char *value = parameter(c, axis->name);
+        const char *value = analysis_parameter(c, axis->name);
         if (axis == f->x || axis == y) {
             continue;
         }
-        if (*value == '\0') {
+        if (value == NULL) {
             absent = axis->name;
         } else {
             g_string_append(name, name->len > 0 ? " " : "");
             if (needs_name(axis, value)) {
                 g_string_append_printf(name, "%s=", axis->name);
             }
-            g_string_append(name, value);
+            g_string_append(name, analysis_visible(value));
         }
     }
     if (name->len == 0 && g_strcmp0(absent, ANALYSIS_MODULES) == 0) {

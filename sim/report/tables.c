@@ -683,7 +683,7 @@ static char *first_names(const analysis_comparison *c, const bool *is_first)
     const char *separator = "";
     for (guint i = 0; i < c->values->len; i++) {
         if (is_first[i]) {
-            g_string_append_printf(names, "%s%s", separator, (const char *)c->values->pdata[i]);
+            g_string_append_printf(names, "%s%s", separator, analysis_visible(c->values->pdata[i]));
             separator = " = ";
         }
     }
@@ -707,7 +707,7 @@ static void add_effect(text_table *t, const analysis_comparison *c, const effect
     keep_apart(&lead, 0);
     char *text = has_lead ? number_with_interval(lead, unit) : g_strdup("-");
     text_table_add(t, has_lead ? best : "-");
-    text_table_add(t, has_order ? c->values->pdata[e->second] : "-");
+    text_table_add(t, has_order ? analysis_visible(c->values->pdata[e->second]) : "-");
     text_table_take(t, lacks_runs ? g_strdup_printf("%s from %" PRIu64 " pair%s", text, lead.runs,
                                                     plural_s(lead.runs))
                                   : g_strdup(text));
@@ -715,7 +715,7 @@ static void add_effect(text_table *t, const analysis_comparison *c, const effect
     if (e->doubtful != SIZE_MAX) {
         char *p = number_p(e->doubtful_p);
         text_table_take(t, g_strdup_printf("no: p = %s against %s", p,
-                                           (const char *)c->values->pdata[e->doubtful]));
+                                           analysis_visible(c->values->pdata[e->doubtful])));
         g_free(p);
     } else {
         text_table_add(t, !has_lead ? "-" : e->significant ? "yes" : "no");
@@ -774,7 +774,8 @@ static void add_group(text_table *t, const analysis *a, const analysis_compariso
         marks->mixes_faults |= remark != NULL;
         g_free(remark);
         if (unchecked) {
-            note_unchecked(marks, c->values->pdata[i], a->cells->pdata[cells[i]], unchecked);
+            note_unchecked(marks, analysis_visible(c->values->pdata[i]), a->cells->pdata[cells[i]],
+                           unchecked);
             g_ptr_array_free(unchecked, TRUE);
         }
     }
@@ -794,7 +795,7 @@ static text_table *comparison_table(const analysis_comparison *c)
     text_table *t = text_table_new(align);
     text_table_add(t, "cell");
     for (guint i = 0; i < c->values->len; i++) {
-        text_table_add(t, c->values->pdata[i]);
+        text_table_add(t, analysis_visible(c->values->pdata[i]));
     }
     for (size_t i = 0; i < G_N_ELEMENTS(rest); i++) {
         text_table_add(t, rest[i]);

@@ -806,6 +806,7 @@ const export_remark *summary_remarks(const scenario *s, const run_result *r, siz
     if (r->metrics && !measured_work_is_in_warm_up(r->metrics)) {
         put_stray_answers(&p, r->metrics);
         put_undelivered(&p, r->metrics);
+        put_huge_sums(&p, r->metrics);
     }
     g_string_free(p.text, TRUE);
     shorten_remarks(p.remarks);

@@ -68,6 +68,8 @@ void put_lone_detector(page *p, const scenario *s, const run_result *r, uint32_t
 void put_metrics(page *p, const scenario *s, const run_result *r);
 /* The part of them that names each measure() without a value. */
 void put_missing_measures(page *p, const scenario *s, const run_result *r);
+/* Times whose sum does not fit into a metric_value: see times_of() in observe/metric_table.c. */
+void put_huge_sums(page *p, const metrics *m);
 /* The part of them that counts the messages in flight at the end, if they are many. */
 void put_undelivered(page *p, const metrics *m);
 /* The same for answers without a pending request. */

@@ -574,6 +574,20 @@ static void put_table(page *p, const metrics *m)
     }
 }
 
+void put_huge_sums(page *p, const metrics *m)
+{
+    for (const metric_kind *kind = metric_all(); kind->name; kind++) {
+        const histogram *times = kind->has_histogram ? metric_read(kind, m).times : NULL;
+        if (times && histogram_sum(times) > INT64_MAX) {
+            put_remark(
+                p, "huge_sum", kind->title,
+                g_strdup(
+                    "the sum of these times is more than 292 years, which a database cannot hold; "
+                    "so in the mean of a sweep, this run counts as if it had fewer of them"));
+        }
+    }
+}
+
 void put_metrics(page *p, const scenario *s, const run_result *r)
 {
     const metrics *m = r->metrics;
@@ -616,6 +630,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
     }
     put_single_lines(p, m);
     put_missing_measures(p, s, r);
+    put_huge_sums(p, m);
     put_table(p, m);
     g_string_append_c(p->text, '\n');
 }
