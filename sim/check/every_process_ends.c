@@ -15,7 +15,8 @@
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
- * may open it later. It is violated only if no longer run could let the process continue.
+ * may open it later. So it is if a run without a `duration` ends while a process goes on whose
+ * p:kill() could end all waits. It is violated only if no longer run could let the process continue.
  *
  * A crash or a kill ends a wait, too. So the processes of its node are judged before it, in the
  * same way, but whatever other nodes could send can still come. If a process is stuck then, the
@@ -526,6 +527,28 @@ static void find_deadlocks_before_pauses(process_graph *g)
     }
 }
 
+/* Marks the processes that are stuck, and returns their number. */
+static guint find_stuck(process_graph *g)
+{
+    mark_stuck_servers(g);
+    process_graph_reduce(g, false);
+    return mark_stuck(g);
+}
+
+/* dasim has ended the run while a process goes on that can still kill. Would no process be stuck
+ * after such kills? */
+static bool kills_can_help(process_graph *g)
+{
+    bool has_killer = false;
+    for (guint i = 0; i < g->processes->len; i++) {
+        has_killer |= (process_at(g, i)->body.future & FUTURE_CAN_KILL) != 0;
+    }
+    g->kills_come = has_killer;
+    const bool can = has_killer && find_stuck(g) == 0;
+    g->kills_come = false;
+    return can;
+}
+
 static void judge_end(process_graph *g, const world *w, run_end end, finding *result)
 {
     setbacks_begin_reason(g->setbacks, end);
@@ -536,10 +559,14 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
         find_forgotten_calls(g);
     }
     find_deadlocks_before_pauses(g);
-    mark_stuck_servers(g);
-    process_graph_reduce(g, false);
-    guint stuck = mark_stuck(g);
+    const bool kills_help = kills_can_help(g);
+    guint stuck = find_stuck(g);
+    const bool awaits_kill = stuck > 0 && kills_help;
     const char *doubt = stuck == 0 ? mark_doubtful(g) : NULL;
+    if (awaits_kill) {
+        stuck = 0;
+        doubt = "; only a p:kill of a process that still goes on can end this wait";
+    }
     date_loops(g, w);
     process_graph_date(g);
     const process *first = next_stuck(g);
@@ -565,7 +592,9 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
                             "p:serve()");
         }
     }
-    if (stuck == 0 && unfinished > 0 && end.settled) {
+    if (awaits_kill && unfinished == 0) {
+        g_string_append(text, "; " SET_DURATION);
+    } else if (stuck == 0 && unfinished > 0 && end.settled) {
         g_string_append(text, advice(g));
         g_string_append(text, end.is_short && g_str_has_suffix(text->str, SET_DURATION)
                                   ? ", or a longer `settle`"

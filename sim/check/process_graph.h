@@ -81,6 +81,7 @@ typedef struct process_graph {
     bool only_posters;     /* ... and of these, only those whose earlier calls suggest it */
     map sides;             /* with `only_posters`: each side of streams that a process has open
                             * -> one of these processes continues */
+    bool kills_come;       /* assume that a process with FUTURE_CAN_KILL kills those of its node */
     bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
     bool keeps_waiting;    /* assume that no later event ends a wait of a server for an algorithm
                             * that has lasted for the second half of the run */

@@ -339,6 +339,22 @@ static bool begin_pass(process_graph *g)
     return world_allows_check(g->world, (uint64_t)g->processes->len + g->ended->len + g->nodes);
 }
 
+static void mark_possible_victims(process_graph *g)
+{
+    bool *has_killer = g_new0(bool, g->nodes);
+    for (guint i = 0; i < g->processes->len; i++) {
+        const process *p = process_at(g, i);
+        has_killer[p->node] |= p->continues && (p->body.future & FUTURE_CAN_KILL);
+    }
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        if (has_killer[p->node] && !p->continues) {
+            mark(g, p);
+        }
+    }
+    g_free(has_killer);
+}
+
 void process_graph_reduce(process_graph *g, bool requests_come)
 {
     memset(g->continuing, 0, (g->nodes + 1u) * sizeof *g->continuing);
@@ -360,6 +376,9 @@ void process_graph_reduce(process_graph *g, bool requests_come)
         if ((can && !is_frozen(g, p)) || (p->body.future & FUTURE_END)) {
             mark(g, p);
         }
+    }
+    if (g->kills_come) {
+        mark_possible_victims(g);
     }
     put_blockers_first(g);
     for (bool has_changed = true; has_changed && begin_pass(g);) {

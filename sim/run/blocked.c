@@ -575,7 +575,8 @@ char *progress_watch_words(const progress_watch *p, const session *s, const metr
     if (progress_watch_cuts_processes(p) && since > p->budget.counts_from) {
         g_string_append_printf(
             text, "for millions of events, %s: set `duration` if this is not an endless loop",
-            p->budget.only_loops ? "no process has ended or advanced in a `for` loop"
+            p->budget.only_loops
+                ? "no process has advanced in a `for` loop or ended, apart from children"
             : p->budget.activity == ACTIVITY_SERVERS
                 ? "only servers have made steps"
                 : "processes have only tried again after timeouts");

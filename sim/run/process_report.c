@@ -82,12 +82,18 @@ static uint32_t common_future(const session *s, const unseen *u, int64_t recentl
            (u->is_short || processes_await_event(s->processes, s->world) ? FUTURE_EVENT : 0);
 }
 
-static uint32_t future_of(const session *s, const unseen *u, uint32_t process, process_step step,
-                          uint32_t common, int64_t recently)
+static uint32_t future_of(const session *s, const unseen *u, uint32_t process,
+                          const process_status *status, uint32_t common, int64_t recently)
 {
     uint32_t node = scenario_process_node(s->scenario, process);
     const char *name = scenario_process_name(s->scenario, process);
-    return common | (step == PROCESS_REPEATS && u->event ? FUTURE_EVENT : 0) |
+    const process_step step = status->step;
+    const bool can_kill =
+        step == PROCESS_CONTINUES &&
+        (s->scenario->duration < 0 ? s->scenario->has_own_kill
+                                   : status->kind == OPERATION_KILL && status->is_before_call);
+    return common | (can_kill ? FUTURE_CAN_KILL : 0) |
+           (step == PROCESS_REPEATS && u->event ? FUTURE_EVENT : 0) |
            (faults_end_process(s->faults, u->from, recently, node, name) ? FUTURE_END : 0) |
            (was_paused(u, node) ? FUTURE_RESUME : 0);
 }
@@ -167,7 +173,7 @@ void report_processes(const session *s, const unseen *u, bool is_at_rest)
             bool is_certain = (is_at_rest && !waits_only_for_pause(s, i, &status)) ||
                               status.step == PROCESS_ENDED;
             status.step = is_certain ? status.step : PROCESS_CONTINUES;
-            report(s, i, &status, future_of(s, u, i, status.step, common, recently));
+            report(s, i, &status, future_of(s, u, i, &status, common, recently));
         }
     }
 }

@@ -125,6 +125,7 @@ void processes_read(const reader *r, scenario *out)
     read_integer(r, "children", 0, MIN(CHILDREN_MAX, SANDBOX_THREADS_MAX - (int64_t)count),
                  &children);
     out->child_count = (uint32_t)children;
+    out->has_own_kill = source_mentions_member(&s->text, "kill");
     out->world.processes = (uint32_t)count;
     sandbox_allow_threads(s->box, (uint32_t)count + out->child_count);
     out->processes = script_allocate(L, count * sizeof *out->processes);

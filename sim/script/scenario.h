@@ -77,6 +77,7 @@ typedef struct scenario {
     load_plan workload;
     process_config *processes;           /* NULL: none */
     uint32_t process_count, child_count; /* child_count: maximum of forked processes */
+    bool has_own_kill;                   /* the file has a p:kill */
     preempt_config preempt;
     GArray *faults;       /* fault */
     GArray *rules;        /* message_rule */

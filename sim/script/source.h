@@ -111,6 +111,8 @@ bool source_compares_text(const source *s, const char *text);
 bool source_only_compares(const source *s, int line, const char *name);
 /* Returns true if this name is in the source, outside of strings and comments. */
 bool source_mentions(const source *s, const char *name);
+/* The same for this name after `.` or `:`. */
+bool source_mentions_member(const source *s, const char *name);
 /* Returns true if the source can read a variable of this name, also through _G or _ENV. */
 bool source_reads(const source *s, const char *name);
 

@@ -529,6 +529,18 @@ bool source_mentions(const source *s, const char *name)
     return source_is_spent(s);
 }
 
+bool source_mentions_member(const source *s, const char *name)
+{
+    source_token t, last = {0};
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t);
+         at = t.at + t.size, last = t) {
+        if (token_is(s, &t, name) && token_selects(s, &last)) {
+            return true;
+        }
+    }
+    return source_is_spent(s);
+}
+
 bool source_reads(const source *s, const char *name)
 {
     source_token t, last = {0};

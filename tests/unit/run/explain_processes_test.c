@@ -351,3 +351,31 @@ Test (explain_processes, a_loop_is_not_without_hope_before_the_fault_that_is_its
                  "while not p:lock(0, { timeout = '20ms' }) do end end) } }",
                  "in an endless loop; from 1.50 s on", true);
 }
+
+#define WATCHDOG(killer_node, ending, keys)                                                        \
+    "return scenario { nodes = 2, run = channel.shared_memory {}, " keys " processes = { "         \
+    "process(0, { name = 'job' }, function(p) local m = p:mutex('m') p:lock(m) p:lock(m) end), "   \
+    "process(" killer_node                                                                         \
+    ", function(p) p:serve() for _ = 1, 3000000 do p:sleep('1ms') end " ending " end) } }"
+
+Test (explain_processes, a_wait_that_a_later_kill_can_end_is_no_violation_if_dasim_ends_the_run) {
+    expect_words(WATCHDOG("0", "p:kill('job')", ""), "every_process_ends inconclusive", true);
+    expect_words(WATCHDOG("0", "", ""), "every_process_ends violated", true);
+    expect_words(WATCHDOG("1", "p:kill('job')", ""), "every_process_ends violated", true);
+    expect_words(WATCHDOG("0", "p:kill('job')", "duration = '1s',"), "every_process_ends violated",
+                 true);
+}
+
+Test (explain_processes, a_wait_is_no_violation_if_the_duration_ends_just_before_its_kill) {
+    expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, duration = '9ms', "
+                 "processes = { process(0, function(p) p:serve() while true do "
+                 "local job = p:fork(function(c) c:wait(c:semaphore('never', 0)) end) "
+                 "p:sleep('2ms') p:kill(job) p:wait(job) end end) } }",
+                 "every_process_ends inconclusive", true);
+}
+
+Test (explain_processes, the_results_of_a_failed_call_are_no_wrong_number_of_arguments) {
+    expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
+                 "process(0, function(p) for _ = 1, 99 do p:post(p:semaphore('t', 0)) end end) } }",
+                 "are nil and \"EMFILE\", the results of a call that has failed", true);
+}
