@@ -53,6 +53,7 @@ static char *size_words(const shrink_size *size)
     GString *text = g_string_new(NULL);
     if (size->faults > 0 || size->requests == 0) {
         append_count(text, size->faults, "fault", "faults");
+        g_string_prepend(text, size->can_have_more ? "at least " : "");
     }
     if (size->late_messages > 0) {
         append_count(text, size->late_messages, "late message", "late messages");

@@ -234,6 +234,10 @@ void writing_begin(writing *x, const world *w, export_about about)
                  "without --no-state",
                  x->out.name);
     }
+    enum { BYTES_PER_CHANGED_BYTE = 8 };
+    const bool has_states = x->as->size && !x->without_state;
+    x->change_size =
+        has_states ? native_state_size(world_config_of(w)) * BYTES_PER_CHANGED_BYTE : 0;
     about.without_state = x->without_state;
     x->self = x->as->begin(x->out.file, w, &about);
     g_free(files);
@@ -281,7 +285,8 @@ bool writing_fill(writing *x, const world *w, const record *r)
     /* At most, in any format. A byte can be a field with a long name and a named value. */
     enum { RECORD_SIZE = 512, BYTE_SIZE = 240 };
     enum { CHECK_EVERY = 1 << 16 };
-    x->unchecked += x->as->has_large_records ? CHECK_EVERY : RECORD_SIZE + r->size * BYTE_SIZE;
+    x->unchecked +=
+        x->as->has_large_records ? CHECK_EVERY : RECORD_SIZE + r->size * BYTE_SIZE + x->change_size;
     writing_record(x, w, r);
     bool writes_here = x->as->size == NULL; /* the others have a thread, or write at the end */
     return (x->unchecked >= CHECK_EVERY || (writes_here && ferror_unlocked(x->out.file))) &&

@@ -11,11 +11,14 @@
 #include "export/in_flight.h"
 #include "observe/names.h"
 
+#include <string.h>
+
 enum { ENDED_KEPT = 1 << 16 };
 
 typedef struct message {
     record sent;                  /* without its body */
     uint64_t selected, has_ended; /* of its first copy, if it is duplicated */
+    uint64_t row_size;            /* while it is in flight */
     uint64_t received;            /* a copy has arrived */
 } message;
 
@@ -25,6 +28,7 @@ typedef struct messages {
     map sent;        /* number of the SEND -> message */
     uint64_t *ended; /* ring buffer: the SENDs of the last messages that arrived or were lost */
     uint64_t end_count;
+    uint64_t unwritten; /* bytes of the rows of the messages in flight */
 } messages;
 
 static void *begin(FILE *file, const world *w, const export_about *about)
@@ -69,11 +73,35 @@ static void write_row(messages *m, const world *w, const record *sent, bool has_
     csv_row(c);
 }
 
+static uint64_t digits_of(uint64_t number)
+{
+    uint64_t digits = 1;
+    for (; number >= 10; number /= 10) {
+        digits++;
+    }
+    return digits;
+}
+
+/* The size of the row of a message that stays in flight. */
+static uint64_t row_size(const world *w, const record *sent)
+{
+    enum { FIXED_SIZE = sizeof ",,,,,,,.123456789,in flight,,,,\r\n" - 1 };
+    component_name label;
+    const char *component = record_component_label(w, sent, &label),
+               *type = record_type_name(w, sent);
+    return FIXED_SIZE + (component ? strlen(component) : 0) + (type ? strlen(type) : 0) +
+           digits_of(sent->number) + digits_of(sent->node) + digits_of(sent->peer) +
+           digits_of(sent->size) + digits_of((uint64_t)sent->at) +
+           digits_of((uint64_t)sent->at / 1000000000);
+}
+
 static void on_send(messages *m, const world *w, const record *r)
 {
     message *found = map_at(&m->sent, r->number);
     *found = (message){.sent = *r, .selected = window_concerns(m->window, w, r)};
     found->sent.body = NULL;
+    found->row_size = row_size(w, r);
+    m->unwritten += found->row_size;
 }
 
 /* Remembers the message for its next copy, and forgets the oldest one. */
@@ -82,6 +110,7 @@ static void keep(messages *m, message *found)
     uint64_t *slot = &m->ended[m->end_count++ % ENDED_KEPT];
     uint64_t oldest = *slot;
     found->has_ended = 1;
+    m->unwritten -= found->row_size;
     *slot = found->sent.number;
     if (oldest > 0) {
         map_take(&m->sent, oldest, NULL);
@@ -146,10 +175,8 @@ static void end(void *self, const world *w, const export_end *how)
 /* With the rows of the messages in flight. */
 static uint64_t size(const void *self)
 {
-    enum { ROW_SIZE = 64 };
     const messages *m = self;
-    uint64_t unwritten = m->sent.count - MIN(m->end_count, ENDED_KEPT);
-    return lines_size(&m->csv->out) + unwritten * ROW_SIZE;
+    return lines_size(&m->csv->out) + m->unwritten;
 }
 
 const exporter export_csv_messages = {

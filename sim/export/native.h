@@ -34,6 +34,8 @@ const export_end *native_end(const native_trace *t);
 const char *native_fault(const native_trace *t);
 uint64_t native_records(const native_trace *t); /* number of valid records */
 bool native_has_states(const native_trace *t);
+/* The bytes of the declared fields of one node. */
+size_t native_state_size(const world_config *config);
 /* False if native_world() refuses a trace of such a run that contains the states of the nodes. */
 bool native_states_fit(const world_config *config);
 

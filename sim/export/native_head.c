@@ -611,7 +611,7 @@ static const size_t states_max = (size_t)1 << 31; /* bytes, for all nodes togeth
 /* If the trace has none, they need only addresses: as many as a run can have (kernel/layout.c). */
 enum { UNUSED_STATES_FACTOR = 32 };
 
-static size_t bytes_of_states(const world_config *config)
+size_t native_state_size(const world_config *config)
 {
     size_t bytes = 0;
     for (uint32_t i = 0; i < config->stack_size; i++) {
@@ -624,10 +624,10 @@ static size_t bytes_of_states(const world_config *config)
 
 bool native_states_fit(const world_config *config)
 {
-    return bytes_of_states(config) <= states_max / config->nodes;
+    return native_state_size(config) <= states_max / config->nodes;
 }
 
 bool native_addresses_fit(const world_config *config)
 {
-    return bytes_of_states(config) / UNUSED_STATES_FACTOR <= states_max / config->nodes;
+    return native_state_size(config) / UNUSED_STATES_FACTOR <= states_max / config->nodes;
 }

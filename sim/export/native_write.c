@@ -25,6 +25,7 @@ typedef struct raw_frame {
     frame_kind kind;
     frame_contents contents;
     blob bytes;
+    uint64_t handed;  /* `handed` of the writer with this frame */
     uint64_t written; /* bytes of the file after the thread has written this frame */
 } raw_frame;
 
@@ -32,8 +33,10 @@ typedef struct native_writer {
     word_watch *states; /* NULL: the trace has no states */
     intervals *intervals;
     columns *columns;
-    GArray *locks; /* interval: those that no frame contains yet */
-    uint64_t next; /* first record of the next frame */
+    GArray *locks;   /* interval: those that no frame contains yet */
+    uint64_t next;   /* first record of the next frame */
+    uint64_t limit;  /* see export_about */
+    uint64_t handed; /* bytes of all frames so far, before their compression */
     raw_frame *filling;
     raw_frame frames[FRAMES];
     GAsyncQueue *full, *empty;
@@ -106,17 +109,39 @@ static void *work(void *self)
 
 /* ------------------------------------------------------------------------------------- frames */
 
+/* Waits until the thread has written all frames. */
+static void catch_up(native_writer *x)
+{
+    raw_frame *all[FRAMES] = {x->filling};
+    for (int i = 1; i < FRAMES; i++) {
+        all[i] = g_async_queue_pop(x->empty);
+    }
+    const raw_frame last = *all[FRAMES - 1];
+    for (int i = 0; i < FRAMES; i++) {
+        all[i]->handed = last.handed;
+        all[i]->written = last.written;
+        if (i > 0) {
+            g_async_queue_push(x->empty, all[i]);
+        }
+    }
+}
+
 /* Gives the thread the frame that was filled, and takes an empty one. */
 static void hand_over(native_writer *x, frame_kind kind, frame_contents contents)
 {
     x->filling->kind = kind;
     x->filling->contents = contents;
+    x->filling->handed = x->handed += x->filling->bytes.size;
     if (x->thread) {
         g_async_queue_push(x->full, x->filling);
     } else {
         take(x, x->filling);
     }
     x->filling = g_async_queue_pop(x->empty);
+    const uint64_t unwritten = x->handed - x->filling->handed;
+    if (x->limit > 0 && x->filling->written + unwritten >= x->limit) { /* size() must be exact */
+        catch_up(x);
+    }
 }
 
 /* Writes the first `count` intervals. */
@@ -157,6 +182,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     x->columns = columns_new(world_keeps_clocks(w));
     x->locks = g_array_new(FALSE, FALSE, sizeof(interval));
     x->next = 1;
+    x->limit = about->limit;
     x->file = file;
     x->compressor = ZSTD_createCCtx();
     if (x->compressor == NULL) {

@@ -151,18 +151,29 @@ static void put_unexplained(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* The component also depends on the conditions of those below it. */
+static char *words_of_conditions(const scenario *s, const run_result *r, uint32_t component)
+{
+    GString *text = g_string_new(s->world.stack[component].algorithm->name);
+    g_string_append(text, " survives crashes only under the conditions that ");
+    uint32_t count = 0;
+    for (uint32_t i = s->world.stack_size; i-- > 0;) {
+        if (i == component || world_below(r->world, component) >> i & 1) {
+            g_string_append_printf(text, "%s`dasim" GLUE "doc" GLUE "%s`",
+                                   count++ > 0 ? " and " : "", s->world.stack[i].algorithm->name);
+        }
+    }
+    return g_string_free(g_string_append(text, count > 1 ? " name" : " names"), FALSE);
+}
+
 /* The same for a wait after a crash, which the reason of the verdict already names. */
 static void put_unsurvived_crash(page *p, const scenario *s, const run_result *r)
 {
     for (uint32_t i = s->world.stack_size; r->breaches && i-- > 0;) {
-        const char *name = s->world.stack[i].algorithm->name;
         record crash;
         if (last_violation(&s->world, i, r->verdicts, false, whole_run).record > 0) {
             if (is_to_blame(s, r, i) && breaches_find(r->breaches, i, DASIM_NO_CRASH, &crash)) {
-                put_remark(p, "unexplained_violation", "conditions",
-                           g_strdup_printf("%s survives crashes only under the conditions that "
-                                           "`dasim" GLUE "doc" GLUE "%s` names",
-                                           name, name));
+                put_remark(p, "unexplained_violation", "conditions", words_of_conditions(s, r, i));
             }
             return;
         }

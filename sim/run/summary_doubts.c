@@ -72,6 +72,23 @@ static void put_unseen_count(page *p, const scenario *s)
     }
 }
 
+static void put_nil_test(page *p, const scenario *s, const run_result *r)
+{
+    bool was_down = false;
+    for (uint32_t node = 0; s->nil_test_line > 0 && node < world_nodes(r->world); node++) {
+        was_down |= !world_is_up(r->world, node) || world_incarnation(r->world, node) > 1;
+    }
+    if (s->nil_test_line > 0 && !was_down) {
+        put_remark(
+            p, "nil_test", "weak test",
+            g_strdup_printf(
+                "line %d tests a field that holds a node for nil, or uses it as a condition. "
+                "That only tests whether its node is up: `nobody` is not nil, and counts as true. "
+                "To see whether it names a node, compare it with `nobody`",
+                s->nil_test_line));
+    }
+}
+
 /* "link(1, any()) in line 4" */
 static void append_link(GString *text, const link_rule *rule, int line)
 {
@@ -347,6 +364,7 @@ void put_doubts(page *p, const scenario *s, const run_result *r)
     put_counted_set(p, s);
     put_lost_write(p, s);
     put_unseen_count(p, s);
+    put_nil_test(p, s, r);
     put_replaced_link(p, s);
     put_overlaps(p, s);
     put_no_bytes(p, r);

@@ -233,7 +233,8 @@ static dasim_message *read_messages(const reader *r, const char *key, shape **sh
             strlen(name) > 40) {
             char found[128];
             fail_at(L, reader_line(&all, name),
-                    "%s is not a name for %s; use only A-Z, 0-9 and _, for example REQUEST",
+                    "%s is not a name for %s; use only A-Z, 0-9 and _, for example REQUEST, and at "
+                    "most 40 letters",
                     describe(L, -1, found), key);
         }
         messages[i].name = script_keep(L, name);

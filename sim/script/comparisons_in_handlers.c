@@ -189,10 +189,23 @@ void comparison_check_list_use(const data_search *s, const lua_component *c, con
     }
 }
 
+/* The declaration of me.name, or of a part of it such as me.name.n or me.name[i]; NULL: none. */
+static const shape *own_value(const lua_component *c, const value_path *path)
+{
+    const shape *value =
+        strcmp(path->root, "me") == 0 && path->count > 0 ? field_of_node(c, path->steps[0]) : NULL;
+    for (int i = 1; value && i < path->count; i++) {
+        value = value->kind == SHAPE_RECORD ? shape_member(value, path->steps[i])
+                : value->kind == SHAPE_ROW && path->steps[i][0] == '\0' ? value->parts
+                                                                        : NULL;
+    }
+    return value;
+}
+
 /* me.term, m.term: all declarations with this name are numbers, and there is one. */
 static bool is_declared_number(const data_search *s, const lua_component *c, const value_path *path)
 {
-    const shape *field = own_field(c, path);
+    const shape *field = own_value(c, path);
     bool is = field && field->kind == SHAPE_NUMBER;
     if (path->argument != 2 || path->count != 1 || !has_declared_input(s, c)) {
         return is;
@@ -222,7 +235,7 @@ void comparison_check_in_handler(const data_search *s, const lua_component *c, c
     }
     if (f->with != COMPARED_PARAMETER || (other->count == 0 && strcmp(other->root, "me") == 0)) {
         check_field(s, c, f);
-    } else if (is_number_of_me(other) || is_declared_number(s, c, other)) {
+    } else if (is_number_of_me(other) || is_declared_number(s, c, other) || is_sender(s, c, f)) {
         fact with_number = *f;
         with_number.with = is_number_of_me(other) ? COMPARED_NUMBER : COMPARED_COMPUTED;
         check_field(s, c, &with_number);

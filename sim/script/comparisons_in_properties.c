@@ -319,6 +319,26 @@ static void judge_components(judgement *j, void (*judge_state)(judgement *, cons
     j->is_in_c = j->wrong != NULL;
 }
 
+/* Only a remark for `not node.parent`: the author can mean that the node is down. */
+static void note_test_for_nil(const judgement *j)
+{
+    const fact *f = j->fact;
+    const script *of = script_of(j->L);
+    if (f->kind != FACT_COMPARES || f->path->count != 3 || f->purpose != PURPOSE_DECISION ||
+        (f->with != COMPARED_NIL && f->with != COMPARED_AS_CONDITION)) {
+        return;
+    }
+    for (guint i = 0; i < of->components->len; i++) {
+        const lua_component *c = of->components->pdata[i];
+        const shape *field = field_of_node(c, f->name);
+        sandbox_charge(j->L, c->state.count + c->stable.count);
+        if (field && field->kind == SHAPE_NODE && !is_excluded(j, c) &&
+            (of->out->nil_test_line == 0 || f->line < of->out->nil_test_line)) {
+            of->out->nil_test_line = f->line;
+        }
+    }
+}
+
 static void judge_nodes(judgement *j)
 {
     if (j->fact->path->count == 3 && strcmp(j->fact->path->steps[2], "up") == 0) {
@@ -401,6 +421,7 @@ static void check_in_watcher(const data_search *s, int watcher, const fact *f, u
         check_crashes(L, f);
         check_value_name(&j, path->steps[2]);
         judge_nodes(&j);
+        note_test_for_nil(&j);
     } else if (is_run && path->count > 2) {
         judge_operations(&j, path->steps[0]);
     }

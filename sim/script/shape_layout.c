@@ -29,6 +29,7 @@ static void visit(shape *s, uint64_t values, bool by_node, const char *path, con
     }
     if (s->kind == SHAPE_LIST) {
         g_snprintf(count_name, sizeof count_name, "%s_count", name);
+        s->used->by_node = by_node;
         visitor(context, s->used, values, count_name, used);
         used = used || values > 1 ? "" : count_name;
     }

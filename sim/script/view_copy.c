@@ -243,6 +243,11 @@ static int get_missing_from_zero(lua_State *L)
                 "this field has the indices 0 to %d, so use one of them, count() or pairs()",
                 describe(L, 2, found), (int)last);
     }
+    if (lua_islightuserdata(L, 2)) {
+        fail_at(L, line_of_caller(L),
+                "the index of this field is a number, not a part of `run`; use the ID of the node, "
+                "as in for id, node in pairs(run.nodes), or e.node");
+    }
     if (lua_isinteger(L, 2) && lua_tointeger(L, 2) == last + 1) {
         fail_at(L, line_of_caller(L),
                 "this field has the indices 0 to %d, because nodes and resources are numbered from "

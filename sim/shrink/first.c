@@ -577,12 +577,14 @@ static bool find_candidate(const shrink_options *o, trial *t, const char *text, 
 }
 
 bool first_candidate(const shrink_options *o, trial *t, GPtrArray *pool, candidate *out,
-                     uint64_t *later_faults, GError **error)
+                     shrink_size *later, GError **error)
 {
     char *text = with_marked_alternatives(t, text_with_settings(o, t, error));
     first_run run = {.text = text, .log = g_array_new(FALSE, FALSE, sizeof(fault))};
     bool found = text && find_candidate(o, t, text, &run, pool, out, error);
-    *later_faults = run.later_faults;
+    *later = (shrink_size){.faults = run.later_faults,
+                           .can_have_more = run.later_faults > 0 && run.result &&
+                                            run.result->status == RUN_LIMIT};
     if (run.entries) {
         g_array_unref(run.entries);
         g_array_unref(run.parts);

@@ -10,9 +10,9 @@
 #include "shrink/trial.h"
 
 /* Runs the scenario with its random faults, and then the candidate. Returns false and an error if
- * one of the runs does not fail. `pool` keeps memory of its plan. `later_faults` becomes the
- * number of random faults that the candidate lacks, because they come after the failure. */
+ * one of the runs does not fail. `pool` keeps memory of its plan. `later` gets the
+ * random faults that the candidate lacks, because they come after the failure. */
 bool first_candidate(const shrink_options *o, trial *t, GPtrArray *pool, candidate *out,
-                     uint64_t *later_faults, GError **error);
+                     shrink_size *later, GError **error);
 
 #endif

@@ -881,6 +881,7 @@ static void count_actions(search *s, scenario *of, shrink_size *size)
             count_action(size, f);
         }
     }
+    size->can_have_more = result && result->status == RUN_LIMIT;
     run_result_free(result);
     g_array_unref(log);
     g_hash_table_destroy(repeating);
@@ -926,15 +927,16 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
                           .runs_max = o->runs_max - MIN(FINAL_RUNS, o->runs_max)},
                 .pool = g_ptr_array_new_with_free_func(g_free)};
     trial_begin(&s.trial);
-    uint64_t later_faults = 0;
-    bool found = first_candidate(o, &s.trial, s.pool, &s.best, &later_faults, error);
+    shrink_size later;
+    bool found = first_candidate(o, &s.trial, s.pool, &s.best, &later, error);
     if (found) {
         s.best.acts = s.trial.acts;
         s.first_reason = g_strdup(s.trial.reason);
         s.first_at = s.trial.at;
         result->before = size_of(&s);
         const uint64_t first_faults = result->before.faults;
-        result->before.faults += later_faults;
+        result->before.faults += later.faults;
+        result->before.can_have_more |= later.can_have_more;
         s.permanent = g_steal_pointer(&s.trial.permanent);
         s.nodes = s.trial.nodes;
         s.requests = s.trial.requests;

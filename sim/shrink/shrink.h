@@ -39,8 +39,9 @@ typedef struct shrink_size {
     uint64_t faults, requests, nodes; /* faults and requests: in `faults`, or of act() */
     uint64_t late_messages;           /* delay() that replaces a random delay: no fault */
     uint64_t processes, programs;     /* in the list of the scenario; 0: there is none */
-    uint64_t entries;  /* or accesses, of all clients; 0: unlimited, or there are none */
-    bool has_accesses; /* the clients use a shared memory */
+    uint64_t entries;   /* or accesses, of all clients; 0: unlimited, or there are none */
+    bool has_accesses;  /* the clients use a shared memory */
+    bool can_have_more; /* faults: they were counted in a run that a limit has cut */
 } shrink_size;
 
 typedef struct shrink_result {

@@ -378,3 +378,8 @@ Test (explain_elections, a_partition_from_the_right_leader_comes_before_a_harmle
                        "at('90ms', cut(0, 1, { both = true })), at('100ms', partition({ 2 }))"),
                  "possible cause: the network was split at 100 ms", true);
 }
+
+Test (explain_elections, the_conditions_of_a_service_include_those_of_its_log) {
+    expect_words(ON_RAFT("{ 0 }", "at('200ms', crash(1), crash(2))"), "replicated` and `dasim",
+                 true);
+}

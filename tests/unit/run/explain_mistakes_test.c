@@ -438,3 +438,26 @@ Test (explain_mistakes, a_field_with_the_name_of_its_algorithm_has_the_type_of_t
                  true);
     expect_words(ABOVE_BULLY_WITH_PROPERTY("state(0, 'a.leader') == true"), "p holds", true);
 }
+
+#define TREE(test, faults)                                                                         \
+    "local a = algorithm { name = 'a', provides = 'p', "                                           \
+    "state = { parent = nobody, chan = per_node(list(3, 0)) }, "                                   \
+    "on_boot = function(me) me.chan[0]:add(7) end } "                                              \
+    "property('p', 'it holds', function(run) for _, node in pairs(run.nodes) do "                  \
+    "if " test " then return 'is true' end end end) "                                              \
+    "return scenario { nodes = 3, run = a {}, duration = '1s', faults = { " faults " } }"
+
+Test (explain_mistakes, a_property_that_takes_nobody_for_nil_has_a_remark) {
+    expect_words(TREE("not node.parent", ""), "compare it with `nobody`", true);
+    expect_words(TREE("node.parent == nil", ""), "compare it with `nobody`", true);
+    expect_words(TREE("node.parent == nobody", ""), "compare it with `nobody`", false);
+    expect_words(TREE("not node.parent", "at('1ms', crash(1))"), "compare it with `nobody`", false);
+}
+
+Test (explain_mistakes, the_lengths_of_the_lists_of_a_per_node_are_indexed_by_node) {
+    expect_words(TREE("node.chan_count[0] == 1 and node.chan_count[2] == 0", ""), "is true", true);
+}
+
+Test (explain_mistakes, a_node_of_run_is_no_index) {
+    expect_words(TREE("node.chan_count[node] == 1", ""), "use the ID of the node", true);
+}

@@ -904,3 +904,12 @@ Test (comparisons, a_loop_over_a_per_node_does_not_count_votes) {
     check("local n = 0 for _, v in pairs(me.votes) do if v then n = n + 1 end end", "", NULL);
     check("local n = 0 for _, v in pairs(me.counts) do n = v + 1 end", "", NULL);
 }
+
+Test (comparisons, a_table_is_not_equal_to_a_part_that_is_a_number) {
+    check("if me.pair == me.pair.x then me.ok = true end", "", "never a number");
+    check("if me.counts == me.counts[m.from] then me.ok = true end", "", "never a number");
+    check("if me.pair == m.from then me.ok = true end", "", "never a number");
+    check("me.ok = me.who == m.from or me.n == me.counts[0] or me.who == me.pair.x or "
+          "me.log[1] == m.from or me.logs[0] == me.logs[1]",
+          "", NULL);
+}
