@@ -339,8 +339,10 @@ static bool begin_pass(process_graph *g)
     return world_allows_check(g->world, (uint64_t)g->processes->len + g->ended->len + g->nodes);
 }
 
-static void mark_possible_victims(process_graph *g)
+/* Returns true if it has marked a process. */
+static bool mark_possible_victims(process_graph *g)
 {
+    bool has_marked = false;
     bool *has_killer = g_new0(bool, g->nodes);
     for (guint i = 0; i < g->processes->len; i++) {
         const process *p = process_at(g, i);
@@ -350,9 +352,11 @@ static void mark_possible_victims(process_graph *g)
         process *p = process_at(g, i);
         if (has_killer[p->node] && !p->continues) {
             mark(g, p);
+            has_marked = true;
         }
     }
     g_free(has_killer);
+    return has_marked;
 }
 
 void process_graph_reduce(process_graph *g, bool requests_come)
@@ -377,9 +381,6 @@ void process_graph_reduce(process_graph *g, bool requests_come)
             mark(g, p);
         }
     }
-    if (g->kills_come) {
-        mark_possible_victims(g);
-    }
     put_blockers_first(g);
     for (bool has_changed = true; has_changed && begin_pass(g);) {
         has_changed = false;
@@ -391,6 +392,7 @@ void process_graph_reduce(process_graph *g, bool requests_come)
                 has_changed = true;
             }
         }
+        has_changed = has_changed || (g->kills_come && mark_possible_victims(g));
     }
 }
 

@@ -176,17 +176,6 @@ static bool is_of_outage(const record *loss)
            loss->reason == REASON_PARTITION;
 }
 
-/* A cut or partition has lost a message from the wrong node to the right leader, and still lasts.
- * Then the node could not agree even without the messages that it has missed itself. */
-static bool separates_from_leader(const ranking *k, const record *loss)
-{
-    const endless_wait *wait = k->wait;
-    return wait->is_election && loss->node == wait->node && loss->peer == wait->leader &&
-           loss->number >= wait->agreed &&
-           (loss->reason == REASON_CUT || loss->reason == REASON_PARTITION) &&
-           setback_lasts(k->world, loss);
-}
-
 static void rank_way(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
@@ -197,9 +186,7 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     const bool has_survived = k->wait->resource == NOBODY && is_of_outage(&first.record) &&
                               first.fault == last.fault && was_served_despite(k->of, &first);
     const closeness most = has_survived ? FAULT_SURVIVED : FAULT_DIRECT;
-    if (separates_from_leader(k, &first.record)) {
-        rank(k, &first, FAULT_DIRECT);
-    } else if (!is_tolerated(k, &first)) {
+    if (!is_tolerated(k, &first)) {
         rank(k, &first, MIN(most, closeness_of_loss(k->of, k->wait, &first)));
     }
     /* Repetitions can go on until the run ends, so the last one says nothing about the time. */
@@ -453,8 +440,9 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         /* Every election calls the crashed leader. lasting_faults.h names it. */
         return (suspects){.since = wait->since};
     }
+    /* In a partition that lasts, a node can be wrong even without the direct faults. */
     if (wait->is_election && best == FAULT_DIRECT &&
-        found->closest[0].record.kind != FAULT_ALTERED) {
+        found->closest[0].record.kind != FAULT_ALTERED && !world_is_split(w)) {
         keep_direct(found);
     }
     for (uint32_t i = 0; i < found->count; i++) {

@@ -89,9 +89,7 @@ static uint32_t future_of(const session *s, const unseen *u, uint32_t process,
     const char *name = scenario_process_name(s->scenario, process);
     const process_step step = status->step;
     const bool can_kill =
-        step == PROCESS_CONTINUES &&
-        (s->scenario->duration < 0 ? s->scenario->has_own_kill
-                                   : status->kind == OPERATION_KILL && status->is_before_call);
+        step == PROCESS_CONTINUES && status->kind == OPERATION_KILL && status->is_before_call;
     return common | (can_kill ? FUTURE_CAN_KILL : 0) |
            (step == PROCESS_REPEATS && u->event ? FUTURE_EVENT : 0) |
            (faults_end_process(s->faults, u->from, recently, node, name) ? FUTURE_END : 0) |
@@ -153,6 +151,19 @@ static bool waits_only_for_pause(const session *s, uint32_t process, const proce
            (status->has_timeout || answer_can_be_overdue(s, node, status));
 }
 
+/* Has dasim ended a run without a `duration` while a process could still lead to a p:kill()? */
+static bool kill_can_follow(const session *s, bool is_at_rest)
+{
+    bool can = false;
+    const bool has_kill = s->scenario->has_own_kill && s->scenario->duration < 0;
+    for (uint32_t i = 0; has_kill && !can && i < session_process_count(s); i++) {
+        process_status status;
+        can = process_status_of(s->processes, s->world, i, &status) &&
+              status.step != PROCESS_ENDED && (status.step == PROCESS_CONTINUES || !is_at_rest);
+    }
+    return can;
+}
+
 void report_processes(const session *s, const unseen *u, bool is_at_rest)
 {
     uint32_t count = session_process_count(s);
@@ -167,7 +178,8 @@ void report_processes(const session *s, const unseen *u, bool is_at_rest)
         return;
     }
     int64_t recently = session_recently(s);
-    uint32_t common = common_future(s, u, recently);
+    uint32_t common =
+        common_future(s, u, recently) | (kill_can_follow(s, is_at_rest) ? FUTURE_CAN_KILL : 0);
     for (uint32_t i = 0; i < count; i++) {
         if (process_status_of(s->processes, s->world, i, &status)) {
             bool is_certain = (is_at_rest && !waits_only_for_pause(s, i, &status)) ||

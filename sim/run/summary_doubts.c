@@ -78,14 +78,14 @@ static void put_nil_test(page *p, const scenario *s, const run_result *r)
     for (uint32_t node = 0; s->nil_test_line > 0 && node < world_nodes(r->world); node++) {
         was_down |= !world_is_up(r->world, node) || world_incarnation(r->world, node) > 1;
     }
-    if (s->nil_test_line > 0 && !was_down) {
-        put_remark(
-            p, "nil_test", "weak test",
-            g_strdup_printf(
-                "line %d tests a field that holds a node for nil, or uses it as a condition. "
-                "That only tests whether its node is up: `nobody` is not nil, and counts as true. "
-                "To see whether it names a node, compare it with `nobody`",
-                s->nil_test_line));
+    if (s->nil_test_line > 0 && (!was_down || s->tests_stable_for_nil)) {
+        put_remark(p, "nil_test", "weak test",
+                   g_strdup_printf(
+                       "line %d tests a field for nil, or uses it as a condition, but it is %s: "
+                       "`nobody` is not nil, and counts as true. "
+                       "To see whether the field names a node, compare it with `nobody`",
+                       s->nil_test_line,
+                       s->tests_stable_for_nil ? "never nil" : "nil only while its node is down"));
     }
 }
 

@@ -335,6 +335,7 @@ static void note_test_for_nil(const judgement *j)
         if (field && field->kind == SHAPE_NODE && !is_excluded(j, c) &&
             (of->out->nil_test_line == 0 || f->line < of->out->nil_test_line)) {
             of->out->nil_test_line = f->line;
+            of->out->tests_stable_for_nil = shape_member(&c->stable, f->name) != NULL;
         }
     }
 }

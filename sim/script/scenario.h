@@ -93,8 +93,9 @@ typedef struct scenario {
     int lost_write_line;     /* changes a table that `me` has only as a copy; 0: none does */
     int copying_line;        /* has made that copy */
     int unseen_count_line;   /* see source_unseen_count(); 0: none */
-    int nil_test_line;   /* tests a field of run.nodes[i] that is a node for nil; 0: none does */
-    bool has_read_clock; /* a process has called p:clock(), which shows steps */
+    int nil_test_line; /* tests a field of run.nodes[i] that is a node for nil; 0: none does */
+    bool tests_stable_for_nil; /* that field is never nil, even if its node is down */
+    bool has_read_clock;       /* a process has called p:clock(), which shows steps */
     replaced_link replaced_link;
     GPtrArray *cases;      /* const scenario_case *: the key `reach`, sorted by name */
     GPtrArray *properties; /* const property *: those of dasim and of property(), sorted by name;

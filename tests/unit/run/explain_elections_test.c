@@ -373,9 +373,15 @@ Test (explain_elections, a_node_of_raft_that_has_lost_its_storage_has_not_voted)
         "a vote in term 0", false);
 }
 
-Test (explain_elections, a_partition_from_the_right_leader_comes_before_a_harmless_cut) {
+Test (explain_elections, a_harmless_cut_does_not_hide_a_partition) {
     expect_words(ALONE("election.bully { failure_detector = failure_detector.heartbeat {} }",
                        "at('90ms', cut(0, 1, { both = true })), at('100ms', partition({ 2 }))"),
+                 "the network was split at 100 ms", true);
+    expect_words("return scenario { nodes = 4, duration = '300ms', settle = '200ms', "
+                 "run = election.bully { timeout = '3ms', failure_detector = "
+                 "failure_detector.heartbeat { interval = '5ms', timeout = '20ms' } }, "
+                 "faults = { at('20ms', cut(0, 3, { both = true })), "
+                 "at('100ms', partition({ 0, 1 }, { lasts = '50ms' })) } }",
                  "possible cause: the network was split at 100 ms", true);
 }
 

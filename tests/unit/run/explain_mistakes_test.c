@@ -442,7 +442,7 @@ Test (explain_mistakes, a_field_with_the_name_of_its_algorithm_has_the_type_of_t
 #define TREE(test, faults)                                                                         \
     "local a = algorithm { name = 'a', provides = 'p', "                                           \
     "state = { parent = nobody, chan = per_node(list(3, 0)) }, "                                   \
-    "on_boot = function(me) me.chan[0]:add(7) end } "                                              \
+    "stable = { voted = nobody }, on_boot = function(me) me.chan[0]:add(7) end } "                 \
     "property('p', 'it holds', function(run) for _, node in pairs(run.nodes) do "                  \
     "if " test " then return 'is true' end end end) "                                              \
     "return scenario { nodes = 3, run = a {}, duration = '1s', faults = { " faults " } }"
@@ -452,6 +452,7 @@ Test (explain_mistakes, a_property_that_takes_nobody_for_nil_has_a_remark) {
     expect_words(TREE("node.parent == nil", ""), "compare it with `nobody`", true);
     expect_words(TREE("node.parent == nobody", ""), "compare it with `nobody`", false);
     expect_words(TREE("not node.parent", "at('1ms', crash(1))"), "compare it with `nobody`", false);
+    expect_words(TREE("not node.voted", "at('1ms', crash(1))"), "it is never nil", true);
 }
 
 Test (explain_mistakes, the_lengths_of_the_lists_of_a_per_node_are_indexed_by_node) {

@@ -379,3 +379,13 @@ Test (explain_processes, the_results_of_a_failed_call_are_no_wrong_number_of_arg
                  "process(0, function(p) for _ = 1, 99 do p:post(p:semaphore('t', 0)) end end) } }",
                  "are nil and \"EMFILE\", the results of a call that has failed", true);
 }
+
+Test (explain_processes, a_killer_can_wait_for_a_message_of_a_process_that_goes_on) {
+    expect_words(
+        "return scenario { nodes = 2, run = { channel.pipe {}, channel.mailbox {} }, "
+        "processes = { process(0, { name = 'job' }, function(p) p:read((p:pipe())) end), "
+        "process(0, function(p) p:serve() while true do p:receive() p:kill('job') end end), "
+        "process(1, function(p) p:serve() for _ = 1, 3000000 do p:sleep('1ms') end "
+        "p:send(0, 'now') end) } }",
+        "every_process_ends inconclusive", true);
+}
