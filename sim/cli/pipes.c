@@ -80,11 +80,21 @@ static bool hold(int fd, const char *bytes, size_t size, bool is_full)
     return holds;
 }
 
+typedef struct open_pipe {
+    FILE *stream;
+    int fd;
+    int64_t written; /* bytes, with those that are held */
+} open_pipe;
+
+static GSList *open_pipes; /* only the main thread opens and closes them */
+
 static ssize_t write_pipe(void *cookie, const char *bytes, size_t size)
 {
     enum { LOOK_MS = 100 }; /* a signal does not wake other threads than the main one */
-    int fd = GPOINTER_TO_INT(cookie);
+    open_pipe *p = cookie;
+    const int fd = p->fd;
     bool is_full = false;
+    p->written += (int64_t)size;
     for (size_t done = 0; done < size && !hold(fd, bytes + done, size - done, is_full);) {
         ssize_t now = write_some(fd, bytes + done, size - done, LOOK_MS);
         if (now < 0) {
@@ -98,7 +108,9 @@ static ssize_t write_pipe(void *cookie, const char *bytes, size_t size)
 
 static int close_pipe(void *cookie)
 {
-    int fd = GPOINTER_TO_INT(cookie);
+    const int fd = ((open_pipe *)cookie)->fd;
+    open_pipes = g_slist_remove(open_pipes, cookie);
+    g_free(cookie);
     return hold(fd, "", 0, false) ? 0 : close(fd);
 }
 
@@ -108,10 +120,25 @@ static FILE *stream_of_pipe(int fd)
     struct stat status;
     if (fstat(fd, &status) == 0 && (S_ISFIFO(status.st_mode) || S_ISSOCK(status.st_mode)) &&
         (fcntl(fd, F_GETFL) & O_ACCMODE) != O_RDONLY) {
-        return fopencookie(GINT_TO_POINTER(fd), "w",
-                           (cookie_io_functions_t){.write = write_pipe, .close = close_pipe});
+        open_pipe *p = g_new0(open_pipe, 1);
+        p->fd = fd;
+        p->stream =
+            fopencookie(p, "w", (cookie_io_functions_t){.write = write_pipe, .close = close_pipe});
+        open_pipes = g_slist_prepend(open_pipes, p);
+        return p->stream;
     }
     return NULL;
+}
+
+int64_t pipes_written(const FILE *stream)
+{
+    for (const GSList *each = open_pipes; each; each = each->next) {
+        const open_pipe *p = each->data;
+        if (p->stream == stream) {
+            return p->written;
+        }
+    }
+    return -1;
 }
 
 FILE *pipes_open(int fd)

@@ -3,6 +3,7 @@
 #define _GNU_SOURCE /* ferror_unlocked() */
 #include "cli/tracing.h"
 
+#include "cli/pipes.h"
 #include "base/hints.h"
 #include "cli/gnuplot.h"
 #include "cli/memory_watch.h"
@@ -269,11 +270,12 @@ void writing_record(void *self, const world *w, const record *r)
     }
 }
 
-/* A pipe has no size; its reader decides how much it takes. */
+/* The reader of an export decides how much it takes from a pipe. A run has its limit there, too. */
 static NOINLINE bool check_size(writing *x)
 {
     x->unchecked = 0;
     off_t size = x->as->size ? (off_t)x->as->size(x->self) : ftello(x->out.file);
+    size = size < 0 && x->is_of_run ? pipes_written(x->out.file) : size;
     x->is_full = output_has_failed(&x->out) || (size >= 0 && (uint64_t)size >= x->limit);
     return x->is_full;
 }
@@ -362,6 +364,7 @@ bool writings_open(writings *x, const arguments *a, const char *name, const wind
             return false;
         }
         x->all[x->count].limit = (uint64_t)limit;
+        x->all[x->count].is_of_run = strcmp(name, "trace") == 0;
         x->all[x->count++].without_state = arguments_value(a, "no-state") != NULL;
     }
     return true;

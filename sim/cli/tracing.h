@@ -61,6 +61,7 @@ typedef struct writing {
     uint64_t unchecked;   /* bytes that can have been written since the size was checked */
     uint64_t change_size; /* bytes that the changes of one state can need in the output */
     bool is_page;
+    bool is_of_run; /* it is a --trace, not the output of an export */
 } writing;
 
 /* Returns false, and reports the error, if the exporter cannot write a part of a run. */
