@@ -3,10 +3,10 @@
 #define _GNU_SOURCE /* ferror_unlocked() */
 #include "cli/tracing.h"
 
-#include "cli/pipes.h"
 #include "base/hints.h"
 #include "cli/gnuplot.h"
 #include "cli/memory_watch.h"
+#include "cli/pipes.h"
 #include "run/about.h"
 
 #include <inttypes.h>
