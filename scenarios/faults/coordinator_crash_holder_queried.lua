@@ -1,7 +1,7 @@
 -- How does the coordinator find out that the holder has crashed?
 --
 -- It sends a QUERY to the holder when another client repeats its request. A crashed holder does not
--- answer. After 50 ms the coordinator grants the resource to the next client.
+-- answer. At the first repeated request after 50 ms, the coordinator grants the resource again.
 
 return scenario {
   nodes = 4,

@@ -1,7 +1,7 @@
 -- The coordinator counts its grants and uses the count as fencing token. Is this safe?
 --
 -- Not if it can forget the count. Node 1 holds the resource with token 1 and cannot answer. The
--- coordinator crashes, recovers without its memory and asks node 1. After 50 ms without an answer
+-- coordinator crashes, recovers without its memory and asks node 1. After over 50 ms of silence
 -- it grants the resource to node 2, with token 1 again. The resource cannot distinguish the two.
 
 return scenario {

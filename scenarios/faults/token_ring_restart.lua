@@ -1,7 +1,7 @@
 -- What happens if a node of the ring restarts without its memory?
 --
--- Nothing bad, if it does not have the token. A node only needs to remember whether its client
--- waits. Node 3 is down for 2 ms while the token is at node 1.
+-- Nothing bad, if it neither has the token nor misses it while it is down. A node only needs to
+-- remember whether its client waits. Node 3 is down for 2 ms while the token is at node 1.
 
 return scenario {
   nodes = 4,

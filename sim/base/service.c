@@ -18,6 +18,11 @@ bool service_is_known(const char *service)
     return known_services[i] != NULL;
 }
 
+bool service_is_of_dasim(const char *service)
+{
+    return service_is_known(service) || service_is(service, LOG_SERVICE_NAME);
+}
+
 bool algorithm_provides(const dasim_algorithm *a, const char *service)
 {
     bool found = service_is(a->provides, service);

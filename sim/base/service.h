@@ -17,9 +17,14 @@ enum { USES_MAX = 8 }; /* services that one algorithm can use */
 /* The services of dasim.h, in its order; ends with NULL. */
 extern const char *const known_services[];
 
+/* The service of log.raft. It is not in dasim.h, so it has operations of its own. */
+#define LOG_SERVICE_NAME "log"
+
 /* Compares two names. NULL stands for no service. */
 bool service_is(const char *service, const char *name);
 bool service_is_known(const char *service);
+/* It is known, or a module of dasim provides it. */
+bool service_is_of_dasim(const char *service);
 
 /* Does this indication of a memory end an access that began with this request? */
 static inline bool access_ends(uint32_t indication, uint32_t request)

@@ -456,6 +456,8 @@ static void complain_unknown(catalogue *modules, const char *name)
         complain("'%s' is a service; \"dasim list\" lists the algorithms, and \"dasim doc "
                  "%s.external\" explains how programs provide it",
                  name, name);
+    } else if (service_is_of_dasim(name)) {
+        complain("'%s' is a service; \"dasim list\" lists the algorithms", name);
     } else if (near) {
         complain("no algorithm, property or metric is called '%s'; did you mean '%s'?", name, near);
     } else {

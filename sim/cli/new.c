@@ -63,7 +63,7 @@ static const char *template_for(const char *service, const char *name)
     }
     const char *near =
         nearest_name(service, known_services, g_strv_length((char **)(uintptr_t)known_services));
-    if (service_is_known(service)) {
+    if (service_is_of_dasim(service)) {
         complain("there is no example for the service '%s'; choose mutex, election, memory, "
                  "failure_detector or a name of your own",
                  service);

@@ -118,7 +118,7 @@ static bool can_catch_up(const execution *x)
 {
     const world *w = x->session->world;
     const world_outlook next = world_look_ahead(w);
-    return !x->scenario->has_settle && stack_providers(world_config_of(w), "log") != 0 &&
+    return !x->scenario->has_settle && stack_providers(world_config_of(w), LOG_SERVICE_NAME) != 0 &&
            session_clients_wait(x->session) &&
            (next.last_message >= 0 || next.has_message_at_node) && can_elect(x, 0);
 }
@@ -150,7 +150,8 @@ static bool log_lacks_leader(const world *w)
 {
     const world_config *config = world_config_of(w);
     for (uint32_t i = 0; i < config->stack_size; i++) {
-        if (algorithm_provides(config->stack[i].algorithm, "log") && shows_no_leader(w, i)) {
+        if (algorithm_provides(config->stack[i].algorithm, LOG_SERVICE_NAME) &&
+            shows_no_leader(w, i)) {
             return true;
         }
     }
@@ -163,9 +164,9 @@ static bool log_only_elects(const world *w)
     const world_config *config = world_config_of(w);
     for (uint32_t i = 0; i < config->stack_size; i++) {
         const dasim_algorithm *a = config->stack[i].algorithm;
-        bool needs_entries = algorithm_provides(a, "log") && world_is_heard(w, i);
+        bool needs_entries = algorithm_provides(a, LOG_SERVICE_NAME) && world_is_heard(w, i);
         for (const dasim_use *use = a->uses; use && use->service; use++) {
-            needs_entries |= service_is(use->service, "log");
+            needs_entries |= service_is(use->service, LOG_SERVICE_NAME);
         }
         if (needs_entries) {
             return false;

@@ -238,7 +238,7 @@ static char *relevant_breach(const scenario *s, const run_result *r, uint32_t co
 {
     uint32_t flag = component_assumes(&s->world.stack[component]) & kind->flag;
     if (flag == DASIM_EVENTUALLY_TIMELY &&
-        algorithm_provides(s->world.stack[component].algorithm, "log") &&
+        algorithm_provides(s->world.stack[component].algorithm, LOG_SERVICE_NAME) &&
         !has_connected_majority(r->world)) {
         return NULL; /* no timing lets this log go on */
     }

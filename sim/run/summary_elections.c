@@ -164,7 +164,7 @@ static void put_rare_heartbeat(page *p, const scenario *s, const run_result *r, 
                                    "of %s, or followers can replace a leader that works",
                                    c->algorithm->name, duration_format(timeout).text,
                                    duration_format(heartbeat).text));
-    } else if (heartbeat == 0 && algorithm_provides(c->algorithm, "log") &&
+    } else if (heartbeat == 0 && algorithm_provides(c->algorithm, LOG_SERVICE_NAME) &&
                has_duration_named(c, "heartbeat")) {
         put_remark(p, "short_timeout", "check the timeout",
                    g_strdup_printf("`heartbeat` of %s is 0, so followers can replace a leader that "
