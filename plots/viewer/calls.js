@@ -742,7 +742,8 @@ function failureInWords(request, answer, object) {
     const why = !isLock ? '' : error === 'EPERM' ? (request.text ? `it is not in ${object}` : isMonitor ? 'it is not in it' : 'it has not locked it')
         : error !== 'EAGAIN' || object === UNKNOWN_OBJECT ? ''
         : object.startsWith('semaphore') ? 'it is 0' : 'it is locked';
-    return `cannot ${does}: ${why ? `${why} (${error})` : error}`;
+    const isRenamed = error === 'EAGAIN' && object.startsWith('mutex'); /* the process gets EBUSY */
+    return `cannot ${does}: ${!why ? error : isRenamed ? why : `${why} (${error})`}`;
 }
 
 /* The word for this kind of object: a process passes a semaphore, locks a mutex and enters a monitor. */

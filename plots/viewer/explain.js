@@ -366,7 +366,7 @@ function whatHappened(run, violation) {
  * fact: a grant without a request, or a holder, which need not be the cause of all waits, or ''.
  * before: the most unusual event before the violation, or ''. isLater: that event came only
  * after an endless wait had begun. isGuess: no record leads from the violation to that event.
- * canLackCause: the page has chosen that event, but lacks some of the records before the violation.
+ * canLackCause: the page must find the cause itself, but lacks some of the records before the violation.
  * others: a list of the other possible causes. lasting: the faults that last until the end, or ''.
  * reasons: all of these events, the most unusual first. `index`: the record at which the page shows the explanation. */
 function explain(run, violation, index = violation.index) {
@@ -439,7 +439,7 @@ function makeExplanation(run, violation) {
     const isLater = !isSafety(violation) && best !== undefined && (isQuoted
         ? best.number > run.number[violation.index]
         : timeOfReason(run, best) > run.at[violation.index]);
-    const canLackCause = best !== undefined && !violation.cause && run.number[violation.index] > violation.index + 1;
+    const canLackCause = (best !== undefined || !isDeadlock) && !violation.cause && run.number[violation.index] > violation.index + 1;
     return { violation, isLater, isGuess, canLackCause, what: happened.text, whatAtEnd: happened.textAtEnd,
         because: happened.because ?? '',
         fact: happened.fact ?? capitalised(violation.unrequested ?? ''),

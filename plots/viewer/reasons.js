@@ -699,11 +699,13 @@ function withRecovery(run, scene, reasons) {
     return [first, { ...second, isAlternative: true }, ...reasons.filter((reason) => reason !== best && reason !== recovery)];
 }
 
-/* The run has probably survived an old reason. So a fault or a loss from just before the violation gets `isAlternative`. */
+/* The run has probably survived an old reason. So a fault or a loss from just before the violation gets `isAlternative`.
+ * So does a cut or partition that follows a crash and still lasts. */
 function withRecentBeside(run, scene, reasons) {
     const [best] = reasons, ageOf = (reason) => run.at[scene.index] - timeOfReason(run, reason);
+    const isOngoing = ({ kind, fault }) => ['partition', 'cut'].includes(kind) && (fault.lasts || fault.to >= scene.index);
     const isRecent = (reason) => reason !== best && (reason.fault || reason.kind === 'dropped') && reason.weight > WEIGHTS.usualDrift &&
-        ageOf(reason) >= 0 && ageOf(best) > FAR_LONGER * ageOf(reason);
+        ageOf(reason) >= 0 && ageOf(best) > (best.kind === 'crash' && isOngoing(reason) ? 1 : FAR_LONGER) * ageOf(reason);
     const recent = best?.weight < WEIGHTS.named && !scene.isLasting && reasons.find(isRecent);
     return reasons.map((reason) => (reason === recent ? { ...reason, isAlternative: true } : reason));
 }

@@ -137,6 +137,9 @@ async function partKeepsClocks(browser, name) {
         claim(text.includes('so the cause can be missing'), `${name}: ... and says that it can lack the cause`);
         await page.close();
     }
+    const late = await open(browser, writePage('scenarios/lecture/27_dead_or_only_late.lua', `${file}.html`, '--from', '25ms'));
+    claim((await late.text('#story')).includes('so the cause can be missing'), `${name}: a part without any reason says so, too`);
+    await late.close();
 }
 
 module.exports = { gapsAreMarked, partKeepsClocks, emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead,

@@ -180,6 +180,9 @@ function oldRecoveryIsNoCause() {
     claim(words.includes('split') && !words.includes('crashed'), 'an old recovery does not stand beside a partition', words);
     claim(/Before that, the network was split .* Another possible cause: node 2 crashed/
         .test(listed), '... and comes after it if the summary names both', listed);
+    const split = runOf('faults/coordinator_old_grant_refused', '--seed', '5', '--chaos', 'crash,pause,partition,reorder');
+    const both = viewer.explanationInWords(viewer.explain(split, split.violations.find(({ property }) => property === 'mutual_exclusion')));
+    claim(both.includes('the network was split at 2.99 s'), 'an old crash does not hide a partition that lasts', both);
 }
 
 /* One property was expected to hold and is violated later; the other one has no expectation. */
