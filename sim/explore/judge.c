@@ -9,6 +9,7 @@
 #include "observe/names.h"
 #include "script/invariants.h"
 #include "script/scenario.h"
+#include "text/digits.h"
 #include "text/escape.h"
 
 #include <string.h>
@@ -555,12 +556,15 @@ static property_needs needs_of(property_judge *j, judged *each)
     return read;
 }
 
+/* The times in a reason come from show_to(), and no run has them. */
 static void note_doubt(judged *each, const finding *f)
 {
     if (each->doubt == NULL) {
         const char *reason =
             f->is_ambiguous ? "an answer does not show to which request it belongs" : f->reason;
-        each->doubt = g_strconcat("in some runs, ", reason ? reason : "it is inconclusive", NULL);
+        char *words = without_times(reason ? reason : "it is inconclusive");
+        each->doubt = g_strconcat("in some runs, ", words, NULL);
+        g_free(words);
     }
 }
 
@@ -588,8 +592,11 @@ static bool is_violated(property_judge *j, judged *each, bool is_end)
     each->is_tested |= f.verdict != VERDICT_HOLDS || !f.is_empty;
     if (f.verdict == VERDICT_INCONCLUSIVE) {
         note_inconclusive(j, each, &f, is_end);
-    } else if (f.verdict == VERDICT_HOLDS && each->remark == NULL) {
-        each->remark = g_steal_pointer(&f.reason);
+    } else if (f.verdict == VERDICT_HOLDS && each->remark == NULL && f.reason) {
+        char *words = scenario_owns(each->property) ? g_strdup(f.reason) : without_times(f.reason);
+        each->remark =
+            g_strconcat(strcmp(words, f.reason) != 0 ? "in some runs, " : "", words, NULL);
+        g_free(words);
     }
     /* A doubt with a record is about the edge of a reader, see check/wait_case.h. */
     bool is_of_reader =

@@ -146,10 +146,11 @@ static operation resume(process_steps *p, uint32_t process, uint32_t given, bool
     if (p->actions->len > 0 || scenario_process_surprises(p->scenario, process) > 0) {
         refuse_earlier_step(p, process, "uses the time, random numbers, state() or act()");
     } else if (rests == RESTS_MAX) {
-        process_steps_refuse(p, process,
-                             "only sleeps, again and again; to wait for another process, it must "
-                             "read a word of p:attach(), not a variable of Lua; each node has its "
-                             "own words, so between nodes it must wait for a message");
+        process_steps_refuse(
+            p, process,
+            "only sleeps or writes notes, again and again; to wait for another process, it must "
+            "read a word of p:attach(), not a variable of Lua; each node has its "
+            "own words, so between nodes it must wait for a message");
     } else if (next.kind < OPERATION_END && !is_known(&next)) {
         process_steps_refuse(p, process, unknown_words(&next));
     }

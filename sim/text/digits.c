@@ -64,6 +64,21 @@ char *without_numbers(const char *text)
     return g_string_free(out, FALSE);
 }
 
+char *without_times(const char *text)
+{
+    GString *out = g_string_new(NULL);
+    while (*text != '\0') {
+        const size_t size = g_ascii_isdigit(*text) ? (size_t)(after_number(text) - text) : 1;
+        if (size > 1 && memchr(text, ' ', size)) {
+            g_string_append(out, "some time");
+        } else {
+            g_string_append_len(out, text, (gssize)size);
+        }
+        text += size;
+    }
+    return g_string_free(out, FALSE);
+}
+
 bool have_same_words(const char *a, const char *b, const char *ends)
 {
     char *words_a = without_numbers(a), *words_b = without_numbers(b);

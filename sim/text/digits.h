@@ -16,6 +16,8 @@ void append_padded(GString *out, uint64_t value, int width, char fill);
 /* A new string in which '#' stands for each number and its unit. So "999 us" and "1.00 ms" give the
  * same string. */
 char *without_numbers(const char *text);
+/* A new string in which "some time" stands for each number with a unit of time. */
+char *without_times(const char *text);
 /* Do the texts differ only in numbers, before the first of the characters in `ends`? */
 bool have_same_words(const char *a, const char *b, const char *ends);
 
