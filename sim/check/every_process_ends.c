@@ -15,8 +15,8 @@
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
- * may open it later. So it is if a run without a `duration` ends while a process goes on whose
- * p:kill() could end all waits. It is violated only if no longer run could let the process continue.
+ * may open it later. So it is if the run ends before a p:kill() that could end all waits: see
+ * FUTURE_CAN_KILL. It is violated only if no longer run could let the process continue.
  *
  * A crash or a kill ends a wait, too. So the processes of its node are judged before it, in the
  * same way, but whatever other nodes could send can still come. If a process is stuck then, the

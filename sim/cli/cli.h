@@ -166,7 +166,9 @@ int cli_check_output(const char *file, output_kind kind);
 void cli_release_stdout(void);
 char *cli_folder_of(const char *file); /* after following links; for g_free() */
 bool cli_is_special(const char *file); /* it exists, but is no regular file */
-bool cli_is_stdout(const char *file);  /* "-" */
+/* `wanted` is like ".md"; the name can also have it in capital letters. */
+bool cli_has_extension(const char *file, const char *wanted);
+bool cli_is_stdout(const char *file); /* "-" */
 bool cli_is_database(const char *file);
 /* 3 for /dev/fd/3, for its other names, and for links to them, if it is a regular file; else -1. */
 int cli_descriptor_of(const char *file);

@@ -285,7 +285,7 @@ static const char unsealed_report[] =
     "is not a report as dasim wrote it, so it may contain your work, which would be lost";
 static const char other_document[] = "is a document or a gnuplot script, which would be lost";
 
-static bool has_extension(const char *file, const char *wanted)
+bool cli_has_extension(const char *file, const char *wanted)
 {
     const char *extension = strrchr(file, '.');
     return extension && g_ascii_strcasecmp(extension, wanted) == 0;
@@ -294,11 +294,12 @@ static bool has_extension(const char *file, const char *wanted)
 /* People edit these files, so an output of another kind must not replace them. */
 static bool is_other_document(const char *file, output_kind kind)
 {
-    if (has_extension(file, ".md")) {
+    if (cli_has_extension(file, ".md")) {
         return kind != OUTPUT_MERMAID ||
                !begins_with(file, "sequenceDiagram\n", strlen("sequenceDiagram\n"));
     }
-    return kind != OUTPUT_FIGURE && (has_extension(file, ".gp") || has_extension(file, ".tex"));
+    return kind != OUTPUT_FIGURE &&
+           (cli_has_extension(file, ".gp") || cli_has_extension(file, ".tex"));
 }
 
 /* The work of a user that this output would destroy, or NULL. `--out *.lua` does that if the name
@@ -313,7 +314,7 @@ static const char *work_in(const char *file, output_kind kind)
     if (cli_is_database(file)) {
         return "is a database, which would be lost";
     }
-    if (kind != OUTPUT_DTRACE && has_extension(file, ".dtrace") &&
+    if (kind != OUTPUT_DTRACE && cli_has_extension(file, ".dtrace") &&
         begins_with(file, "dasim trace ", strlen("dasim trace "))) { /* of any version */
         return "is a trace, which would be lost";
     }

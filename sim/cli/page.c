@@ -52,8 +52,7 @@ typedef struct collection {
 
 bool cli_is_scenario(const char *file)
 {
-    const char *extension = strrchr(file, '.');
-    return extension && g_ascii_strcasecmp(extension, ".lua") == 0;
+    return cli_has_extension(file, ".lua");
 }
 
 bool cli_runs_as_scenario(const char *file)

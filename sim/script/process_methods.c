@@ -48,11 +48,11 @@ void method_check_count(lua_State *L, int min, int max, const char *example)
 {
     int given = lua_gettop(L) - 1;
     if (given == max + 1 && max > 0 && lua_isnil(L, -2) && lua_type(L, -1) == LUA_TSTRING &&
-        lua_tostring(L, -1)[0] == 'E') {
+        string_at(L, -1)[0] == 'E') {
         fail_at(L, line_of_caller(L),
                 "the last arguments of this call are nil and \"%.20s\", the results of a call that "
                 "has failed; test them before you call %s",
-                lua_tostring(L, -1), example);
+                string_at(L, -1), example);
     }
     if (given < min || given > max) {
         fail_count(L, example);

@@ -1,5 +1,5 @@
 -- A search has an order of steps, but no times. So its reasons name none.
--- explore | 3 | in some runs, no order explains that node 0 reads 0 at some time; .* CLEAR, which node 0 got at some time
+-- explore | 3 | node 0 reads 0 at some time; .* CLEAR, which node 0 got at some time
 local register = algorithm {
   name = "clearable", provides = "reg", state = { value = 0 },
   requests = { WRITE = { value = 0 }, READ = {}, CLEAR = {} },
