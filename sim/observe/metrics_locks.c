@@ -304,6 +304,21 @@ static void on_lost(metrics *m, const record *r, uint32_t resource)
     }
 }
 
+/* Will one of the resources that the node holds reject its token? */
+static bool has_rejected_token(const metrics *m, uint32_t node)
+{
+    bool has = false;
+    for (uint32_t r = 0, left = m->requests_of[node].held; left > 0 && r < m->resources && !has;
+         r++) {
+        const lock_use *use = map_find(&m->uses, client_of(m, node, r));
+        if (use && use->granted_at >= 0) {
+            has = use->token < fence_minimum(&m->fences[r], use->is_shared);
+            left--;
+        }
+    }
+    return has;
+}
+
 static void on_release(metrics *m, const record *r, uint32_t resource)
 {
     uint64_t client = client_of(m, r->node, resource);
@@ -317,13 +332,20 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
         on_entry_lost(m, r->node, resource);
         return;
     }
+    node_requests *of_node = &m->requests_of[r->node];
+    const bool ends_entry = m->together == 1 || of_node->held == m->together;
+    const bool is_lost =
+        ends_entry && m->together > 1 && open->token > 0 && has_rejected_token(m, r->node);
     const lock_use use = *open;
     map_take(&m->uses, client, NULL);
     m->demand.of[resource].held--;
     m->freed[resource] = m->waiters[resource] > use.holder_waits ? r->at : -1;
     m->freed_by_reader[resource] = use.is_shared;
-    node_requests *of_node = &m->requests_of[r->node];
-    if (r->at >= m->warm_up && (m->together == 1 || of_node->held == m->together)) {
+    if (is_lost) {
+        m->entries_lost += of_node->since >= m->warm_up;
+        of_node->is_counted = true;
+        count_waiting(m, r->node, &use);
+    } else if (ends_entry && r->at >= m->warm_up) {
         of_node->is_counted = true;
         metrics_complete(m, &m->lock_costs, r->at, use.made_at < m->warm_up);
         if (entry_requested_at(m, r->node, &use) >= m->warm_up) {

@@ -89,6 +89,32 @@ static void put_nil_test(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* Records do not say which client has made a request, so the metrics have one rule for all. */
+static void put_mixed_entries(page *p, const scenario *s, const run_result *r)
+{
+    if (s->world.together <= 1 || r->metrics == NULL) {
+        return;
+    }
+    bool has_requests = false;
+    for (guint i = 0; i < s->faults->len; i++) {
+        const action *a = &g_array_index(s->faults, fault, i).action;
+        has_requests |= a->kind == ACTION_REQUEST && a->request.component == r->metrics->lock &&
+                        request_acquires(a->request.op);
+    }
+    if (s->process_count > 0) {
+        put_remark(p, "mixed_entries", "together",
+                   g_strdup("the scenario has processes, so the metrics count each resource as an "
+                            "entry of its own"));
+    } else if (has_requests) {
+        put_remark(
+            p, "mixed_entries", "together",
+            g_strdup_printf(
+                "the metrics count an entry only if a node holds %" PRIu32
+                " resources; of a request() for fewer, they count the messages, but no entry",
+                s->world.together));
+    }
+}
+
 /* "link(1, any()) in line 4" */
 static void append_link(GString *text, const link_rule *rule, int line)
 {
@@ -365,6 +391,7 @@ void put_doubts(page *p, const scenario *s, const run_result *r)
     put_lost_write(p, s);
     put_unseen_count(p, s);
     put_nil_test(p, s, r);
+    put_mixed_entries(p, s, r);
     put_replaced_link(p, s);
     put_overlaps(p, s);
     put_no_bytes(p, r);

@@ -218,3 +218,25 @@ Test (explain_figures, late_messages_that_count_have_bytes) {
                  "at('1ms', crash(2, { lasts = '100ms' })) } }",
                  "\"bytes_sent\":192", true);
 }
+
+Test (explain_figures, an_entry_is_lost_if_any_of_its_resources_rejects_the_token) {
+    expect_words("return scenario { nodes = 3, resources = 3, run = mutex.coordinator { "
+                 "alive_timeout = '20ms', request_timeout = '5ms', fencing = true }, "
+                 "workload = lock_clients { clients = { 1, 2 }, together = 2, hold = '10ms', "
+                 "entries = 1, except = { [2] = { start = '6ms' } } }, "
+                 "faults = { at('5ms', pause(1, { lasts = '100ms' })) } }",
+                 "1 completed, 1 lost", true);
+}
+
+#define TWO_AT_ONCE(keys)                                                                          \
+    "return scenario { nodes = 3, resources = 2, run = mutex.coordinator {}, duration = '1s', "    \
+    "workload = lock_clients { clients = { 1 }, together = 2, hold = '10ms', entries = 1 }, " keys \
+    " }"
+
+Test (explain_figures, a_remark_says_how_entries_of_different_clients_are_counted) {
+    expect_words(TWO_AT_ONCE(""), "the metrics count", false);
+    expect_words(TWO_AT_ONCE("processes = { process(2, function() end) }"),
+                 "count each resource as an entry", true);
+    expect_words(TWO_AT_ONCE("faults = { at('30ms', request(2, 'ACQUIRE')) }"),
+                 "count the messages, but no entry", true);
+}
