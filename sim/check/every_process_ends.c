@@ -16,7 +16,7 @@
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
  * may open it later. So it is if the run ends before a p:kill() that could end all waits: see
- * FUTURE_CAN_KILL. It is violated only if no longer run could let the process continue.
+ * process_reduction.c. It is violated only if no longer run could let the process continue.
  *
  * A crash or a kill ends a wait, too. So the processes of its node are judged before it, in the
  * same way, but whatever other nodes could send can still come. If a process is stuck then, the
@@ -541,7 +541,7 @@ static bool kills_can_help(process_graph *g)
 {
     bool has_killer = false;
     for (guint i = 0; i < g->processes->len; i++) {
-        has_killer |= (process_at(g, i)->body.future & FUTURE_CAN_KILL) != 0;
+        has_killer |= (process_at(g, i)->body.future & (FUTURE_CAN_KILL | FUTURE_KILLS_NEXT)) != 0;
     }
     g->kills_come = has_killer;
     const bool can = has_killer && find_stuck(g) == 0;
@@ -565,7 +565,7 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
     const char *doubt = stuck == 0 ? mark_doubtful(g) : NULL;
     if (awaits_kill) {
         stuck = 0;
-        doubt = "; only a p:kill of a process that still goes on can end this wait";
+        doubt = "; but a process that still goes on can call p:kill";
     }
     date_loops(g, w);
     process_graph_date(g);

@@ -74,15 +74,15 @@ typedef struct process_graph {
     GHashTable *names;       /* of processes -> 1, 2, ... */
     map name_counts; /* this number, and a node or NOBODY for all -> processes, also ended */
     uint32_t nodes;
-    uint32_t *continuing;  /* by node: processes that can continue; then the sum */
-    uint32_t opening;      /* not 0: one of them can do more than repeat the same steps, so it can
+    uint32_t *continuing; /* by node: processes that can continue; then the sum */
+    uint32_t opening;     /* not 0: one of them can do more than repeat the same steps, so it can
                            * open any semaphore or monitor, and change any variable, later */
-    bool only_users;       /* nevertheless, only those that have opened it already can signal it */
-    bool only_posters;     /* ... and of these, only those whose earlier calls suggest it */
-    map sides;             /* with `only_posters`: each side of streams that a process has open
+    bool only_users;      /* nevertheless, only those that have opened it already can signal it */
+    bool only_posters;    /* ... and of these, only those whose earlier calls suggest it */
+    map sides;            /* with `only_posters`: each side of streams that a process has open
                             * -> one of these processes continues */
-    bool kills_come;       /* assume that a process with FUTURE_CAN_KILL kills those of its node */
-    bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
+    bool kills_come;   /* assume that each p:kill() that can follow hits all its possible victims */
+    bool keeps_trying; /* assume that a server which tries a lock again never gives up */
     bool keeps_waiting;    /* assume that no later event ends a wait of a server for an algorithm
                             * that has lasted for the second half of the run */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */

@@ -339,7 +339,8 @@ static bool begin_pass(process_graph *g)
     return world_allows_check(g->world, (uint64_t)g->processes->len + g->ended->len + g->nodes);
 }
 
-/* Returns true if it has marked a process. */
+/* A later p:kill() can hit any process of its node. Of the next call after the `duration`, only
+ * the children count. Returns true if it has marked a process. */
 static bool mark_possible_victims(process_graph *g)
 {
     bool has_marked = false;
@@ -350,7 +351,10 @@ static bool mark_possible_victims(process_graph *g)
     }
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
-        if (has_killer[p->node] && !p->continues) {
+        const process *parent = process_with_number(g, p->body.parent);
+        const bool is_next =
+            parent && parent->continues && (parent->body.future & FUTURE_KILLS_NEXT);
+        if ((has_killer[p->node] || is_next) && !p->continues) {
             mark(g, p);
             has_marked = true;
         }

@@ -88,9 +88,9 @@ static uint32_t future_of(const session *s, const unseen *u, uint32_t process,
     uint32_t node = scenario_process_node(s->scenario, process);
     const char *name = scenario_process_name(s->scenario, process);
     const process_step step = status->step;
-    const bool can_kill =
+    const bool kills_next =
         step == PROCESS_CONTINUES && status->kind == OPERATION_KILL && status->is_before_call;
-    return common | (can_kill ? FUTURE_CAN_KILL : 0) |
+    return common | (kills_next ? FUTURE_KILLS_NEXT : 0) |
            (step == PROCESS_REPEATS && u->event ? FUTURE_EVENT : 0) |
            (faults_end_process(s->faults, u->from, recently, node, name) ? FUTURE_END : 0) |
            (was_paused(u, node) ? FUTURE_RESUME : 0);

@@ -374,6 +374,16 @@ Test (explain_processes, a_wait_is_no_violation_if_the_duration_ends_just_before
                  "every_process_ends inconclusive", true);
 }
 
+Test (explain_processes, the_kill_of_a_child_does_not_hide_the_deadlock_of_another_process) {
+    expect_words(
+        "return scenario { nodes = 1, run = channel.shared_memory {}, duration = '9ms', "
+        "processes = { process(0, function(p) local m = p:mutex('m') p:lock(m) p:lock(m) end), "
+        "process(0, function(p) p:serve() while true do "
+        "local job = p:fork(function(c) c:sleep('1s') end) "
+        "p:sleep('2ms') p:kill(job) p:wait(job) end end) } }",
+        "every_process_ends violated", true);
+}
+
 Test (explain_processes, the_results_of_a_failed_call_are_no_wrong_number_of_arguments) {
     expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
                  "process(0, function(p) for _ = 1, 99 do p:post(p:semaphore('t', 0)) end end) } }",
