@@ -47,7 +47,7 @@ location method_argument(const char *method, int number)
 void method_check_count(lua_State *L, int min, int max, const char *example)
 {
     int given = lua_gettop(L) - 1;
-    if (given == max + 1 && max > 0 && lua_isnil(L, -2) && lua_type(L, -1) == LUA_TSTRING &&
+    if (given - 1 == max && max > 0 && lua_isnil(L, -2) && lua_type(L, -1) == LUA_TSTRING &&
         string_at(L, -1)[0] == 'E') {
         fail_at(L, line_of_caller(L),
                 "the last arguments of this call are nil and \"%.20s\", the results of a call that "
