@@ -97,11 +97,23 @@ static void check_field(const data_search *s, const lua_component *c, const fact
     }
 }
 
-/* The declaration of me.name; NULL: the path leads to something else. */
+/* The declaration of me.name, or of a part of it such as me.name.n or me.name[i]; NULL: none. */
+static const shape *own_value(const lua_component *c, const value_path *path)
+{
+    const shape *value =
+        strcmp(path->root, "me") == 0 && path->count > 0 ? field_of_node(c, path->steps[0]) : NULL;
+    for (int i = 1; value && i < path->count; i++) {
+        value = value->kind == SHAPE_RECORD ? shape_member(value, path->steps[i])
+                : value->kind == SHAPE_ROW && path->steps[i][0] == '\0' ? value->parts
+                                                                        : NULL;
+    }
+    return value;
+}
+
+/* The same, but only of a whole field. */
 static const shape *own_field(const lua_component *c, const value_path *path)
 {
-    return strcmp(path->root, "me") == 0 && path->count == 1 ? field_of_node(c, path->steps[0])
-                                                             : NULL;
+    return path->count == 1 ? own_value(c, path) : NULL;
 }
 
 /* me.votes:count() == me.neighbours, me.replies == me.neighbours, me.neighbours[0] */
@@ -187,19 +199,6 @@ void comparison_check_list_use(const data_search *s, const lua_component *c, con
                 "test that the list has x; for the opposite, write ==",
                 list);
     }
-}
-
-/* The declaration of me.name, or of a part of it such as me.name.n or me.name[i]; NULL: none. */
-static const shape *own_value(const lua_component *c, const value_path *path)
-{
-    const shape *value =
-        strcmp(path->root, "me") == 0 && path->count > 0 ? field_of_node(c, path->steps[0]) : NULL;
-    for (int i = 1; value && i < path->count; i++) {
-        value = value->kind == SHAPE_RECORD ? shape_member(value, path->steps[i])
-                : value->kind == SHAPE_ROW && path->steps[i][0] == '\0' ? value->parts
-                                                                        : NULL;
-    }
-    return value;
 }
 
 /* me.term, m.term: all declarations with this name are numbers, and there is one. */
