@@ -1,10 +1,9 @@
 /* mutex.external { command = "python3 lock.py" }: the nodes are programs that speak the protocol of
  * Maelstrom. To the kernel this is an algorithm like any other. Its handlers give a line to the
  * program of the node, and carry out the lines with which it answers. */
-#include "script/external.h"
+#include "script/external_internal.h"
 
 #include "base/cut_text.h"
-#include "base/plural.h"
 #include "base/transfer.h"
 #include "drive/give_up.h"
 #include "observe/names.h"
@@ -18,7 +17,6 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { OPEN_MAX = 64, SENT_MAX = 16, STRAY_MAX = 16, REMARK_SIZE = 124 };
 enum { AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
 enum {
     TIMER_REPEAT, /* a client sends requests that were refused, or waited for init */
@@ -32,47 +30,6 @@ int external_launcher = -1;
 static const volatile sig_atomic_t *run_interrupted;
 static char answer_text[EXTERNAL_TEXT_MAX + 1]; /* the last one of the launcher */
 static bool is_answer_left;                     /* by a run that was interrupted */
-
-#define FLUSH_HINT "does it write each line at once, as with flush=True or fflush(stdout)?"
-
-/* An answer to a request that is no longer open. */
-typedef struct ignored_answer {
-    uint64_t number; /* its in_reply_to; 0: there is no such answer */
-    char type[TYPE_SIZE];
-} ignored_answer;
-
-/* What a program has written to its standard error, in the order of importance. */
-typedef enum remark_kind {
-    REMARK_NONE,
-    REMARK_TEXT,
-    REMARK_ERROR,  /* the line that belongs to a stack trace */
-    REMARK_WARNING /* dasim itself has added it */
-} remark_kind;
-
-typedef struct state {
-    open_request open[OPEN_MAX];
-    open_request sent[SENT_MAX];      /* the last ones, each at its number modulo SENT_MAX */
-    ignored_answer last_ignored;      /* since the last answer that the client has taken */
-    ignored_answer strays[STRAY_MAX]; /* a ring of the last ones that were not meant for it */
-    uint64_t stray_count;
-    uint64_t init, topology;      /* the numbers of these requests; 0: there was none */
-    int64_t wake, stepped;        /* of the pending TIMER_WAKE, as in its request; wake 0: none */
-    int64_t last;                 /* when the program got its last line */
-    uint32_t at_once;             /* lines at this time, since the last request of the client */
-    uint32_t requests_at_once;    /* of the client, at this time */
-    uint32_t written;             /* the program has written a line */
-    uint16_t remark_kind;         /* the most important one that it has written */
-    uint16_t may_need_files;      /* one of its errors can come from an attempt to change a file */
-    uint32_t is_ready;            /* it has answered init; until then, requests wait */
-    uint16_t owes_topology;       /* it has got the topology, but not answered it */
-    uint16_t needs_topology;      /* it broadcasts, and has not got the topology yet */
-    uint16_t sleeps;              /* it waits for a time, too, not only for the next line */
-    uint8_t is_busy;              /* it is in a busy wait */
-    uint8_t has_input;            /* it has not read all of its lines */
-    char remark[REMARK_SIZE];     /* the first one of this kind */
-    char last_error[REMARK_SIZE]; /* the last REMARK_ERROR */
-    char service_error[60];       /* why a service could not understand a request; "": none */
-} state;
 
 /* It survives crashes: an old answer must not fit to a new request. */
 typedef struct stable {
@@ -125,7 +82,7 @@ static void keep_remark(char to[REMARK_SIZE], const char *text)
 static char *note_remarks(dasim_node *self, char *lines)
 {
     static const char own[] = "dasim: ";
-    state *my = self->state;
+    external_state *my = self->state;
     char *end;
     while ((*lines == EXTERNAL_REMARK || *lines == EXTERNAL_ERROR) && (end = strchr(lines, '\n'))) {
         *end = '\0';
@@ -151,7 +108,7 @@ static char *note_remarks(dasim_node *self, char *lines)
 }
 
 /* The summary must not repeat an error that the reason quotes. Both can have cut its end. */
-static void note_failure(state *my, const char *reason)
+static void note_failure(external_state *my, const char *reason)
 {
     char start[56];
     g_strlcpy(start, my->remark, sizeof start);
@@ -184,7 +141,7 @@ static bool await_answer(void)
 /* A timer that stays the same keeps its cause: the line after which the program began to wait. */
 static void set_wake(dasim_node *self, int64_t wake, const external_request *request)
 {
-    state *my = self->state;
+    external_state *my = self->state;
     if (wake == INT64_MAX) {
         dasim_disarm(self, TIMER_WAKE);
     } else if (wake != my->wake || request->stepped != my->stepped || wake <= request->now) {
@@ -218,9 +175,9 @@ static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, siz
     }
     lines[a.size] = '\0';
     *has_failed = a.failed;
-    ((state *)self->state)->sleeps = a.wake != INT64_MAX;
-    ((state *)self->state)->is_busy = a.is_busy;
-    ((state *)self->state)->has_input = a.has_input;
+    ((external_state *)self->state)->sleeps = a.wake != INT64_MAX;
+    ((external_state *)self->state)->is_busy = a.is_busy;
+    ((external_state *)self->state)->has_input = a.has_input;
     set_wake(self, a.failed ? INT64_MAX : a.wake, &request);
     return lines;
 }
@@ -270,7 +227,7 @@ static void complain_about_part(dasim_node *self, uint32_t writer, const char *w
 }
 
 /* The client has the resource again. If it repeated an earlier release, it would lose it. */
-static void forget_releases(state *my, const open_request *granted)
+static void forget_releases(external_state *my, const open_request *granted)
 {
     for (open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
         if (request_releases(r, granted)) {
@@ -279,17 +236,8 @@ static void forget_releases(state *my, const open_request *granted)
     }
 }
 
-static bool has_open_request(const state *my)
-{
-    bool has = false;
-    for (const open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
-        has |= r->number != 0;
-    }
-    return has;
-}
-
 /* The answer has no effect. Perhaps the program has meant a request that still waits. */
-static void ignore_answer(state *my, uint64_t number, const char *type)
+static void ignore_answer(external_state *my, uint64_t number, const char *type)
 {
     my->last_ignored.number = number;
     g_strlcpy(my->last_ignored.type, type, sizeof my->last_ignored.type);
@@ -302,7 +250,7 @@ static void ignore_answer(state *my, uint64_t number, const char *type)
 
 /* All clients number their requests alike. So a late or repeated answer often has the number that
  * another client waits for, and only the client's own request shows that an answer is a stray. */
-static bool is_stray(const state *my, uint64_t number, const char *body)
+static bool is_stray(const external_state *my, uint64_t number, const char *body)
 {
     const open_request *own = &my->sent[number % SENT_MAX];
     return own->number == number && !reply_fits(own, body);
@@ -316,7 +264,7 @@ static bool has_number(const open_request *r, uint64_t number)
 /* Ends the request. If others of its kind are open, a note says which one has the answer. */
 static void indicate_answer(dasim_node *self, open_request *r, const program_reply *reply)
 {
-    const state *my = self->state;
+    const external_state *my = self->state;
     const open_request answered = *r;
     bool has_rival = false;
     *r = (open_request){0};
@@ -334,7 +282,7 @@ static void indicate_answer(dasim_node *self, open_request *r, const program_rep
 static void answer_client(dasim_node *self, uint32_t writer, const char *body)
 {
     program_reply reply;
-    state *my = self->state;
+    external_state *my = self->state;
     uint64_t number = 0;
     open_request *r = my->open;
     char type[TYPE_SIZE] = "";
@@ -406,7 +354,7 @@ static void carry_out(dasim_node *self, const char *line)
     uint32_t node;
     bool is_client;
     char service[16] = "";
-    ((state *)self->state)->written = true;
+    ((external_state *)self->state)->written = true;
     if (!json_is_object(line)) {
         complain_about_syntax(self, line);
     }
@@ -452,7 +400,7 @@ static void complain_about_loop(dasim_node *self, uint32_t sender, const char *l
  * whose program has written the line, or NOBODY. */
 static void let_work(dasim_node *self, uint32_t kind, uint32_t sender, const char *line)
 {
-    state *my = self->state;
+    external_state *my = self->state;
     int64_t now = external_now(self);
     my->at_once = now == my->last ? my->at_once + 1 : 0;
     my->requests_at_once = now == my->last ? my->requests_at_once : 0;
@@ -503,7 +451,7 @@ static void send_request(dasim_node *self, open_request *r)
     }
     r->number = number;
     r->is_refused = false;
-    ((state *)self->state)->sent[number % SENT_MAX] = *r;
+    ((external_state *)self->state)->sent[number % SENT_MAX] = *r;
     request_write(r, body, sizeof body);
     tell_for_client(self, body);
 }
@@ -527,7 +475,7 @@ static char *write_nodes(const dasim_node *self, char *to, uint32_t of)
 static void send_init(dasim_node *self)
 {
     char body[LINE_MAX_SIZE];
-    state *my = self->state;
+    external_state *my = self->state;
     my->init = ++((stable *)self->stable)->requests;
     char *end = body + sprintf(body,
                                "{\"type\": \"init\", \"msg_id\": %" PRIu64
@@ -541,7 +489,7 @@ static void send_init(dasim_node *self)
 static void send_topology(dasim_node *self)
 {
     static char body[EXTERNAL_TEXT_MAX - LINE_MAX_SIZE];
-    state *my = self->state;
+    external_state *my = self->state;
     my->needs_topology = false;
     my->owes_topology = true;
     my->topology = ++((stable *)self->stable)->requests;
@@ -572,7 +520,7 @@ static void on_boot(dasim_node *self, bool recovering)
         fail(self, reason);
     }
     send_init(self);
-    state *my = self->state;
+    external_state *my = self->state;
     my->needs_topology = strcmp(a->algorithm.provides, "broadcast") == 0;
     if (my->needs_topology && my->is_ready) {
         send_topology(self);
@@ -589,7 +537,7 @@ static uint32_t find_component(const world_config *config)
     return i;
 }
 
-static const state *state_of(const world *w, uint32_t node)
+const external_state *external_state_of(const world *w, uint32_t node)
 {
     return world_state(w, node, find_component(world_config_of(w)));
 }
@@ -601,7 +549,7 @@ static bool all_are_silent(dasim_node *self)
     const world *w = module_context_of(self).world;
     bool are = true;
     for (uint32_t node = 0; node < self->nodes && are; node++) {
-        const state *its = state_of(w, node);
+        const external_state *its = external_state_of(w, node);
         are = its->init != 0 && !its->written && !its->sleeps;
     }
     return are;
@@ -614,7 +562,7 @@ bool external_awaits_topology(const world *w)
         return false;
     }
     for (uint32_t node = 0; node < world_nodes(w); node++) {
-        const state *its = state_of(w, node);
+        const external_state *its = external_state_of(w, node);
         const bool starts = its->init == 1 && !world_is_paused(w, node) &&
                             (its->needs_topology || its->owes_topology);
         /* A program that has nothing to do would never answer. */
@@ -632,7 +580,7 @@ static void check_answers(dasim_node *self)
     if (!all_are_silent(self)) {
         return;
     }
-    if (((const state *)self->state)->remark_kind != REMARK_NONE) {
+    if (((const external_state *)self->state)->remark_kind != REMARK_NONE) {
         fail(self, "its program has not answered init; " FLUSH_HINT " It has written to its "
                    "standard error: `--trace -` shows that");
     }
@@ -643,7 +591,7 @@ static void check_answers(dasim_node *self)
 /* An unused entry, or else that of the oldest release that has got no error. */
 static open_request *find_room(dasim_node *self)
 {
-    state *my = self->state;
+    external_state *my = self->state;
     open_request *room = NULL;
     for (open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
         bool is_needed = r->number != 0 && (request_is_answered(r) || r->is_refused);
@@ -658,7 +606,7 @@ static open_request *find_room(dasim_node *self)
 }
 
 /* The last open request with the operation that GIVE_UP or REPEAT names; NULL: there is none. */
-static open_request *find_timed_out(state *my, const void *arg, size_t size)
+static open_request *find_timed_out(external_state *my, const void *arg, size_t size)
 {
     uint32_t op = 0;
     memcpy(&op, arg, MIN(size, sizeof op));
@@ -688,7 +636,7 @@ static void repeat(dasim_node *self, open_request *r)
 
 static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t size)
 {
-    state *my = self->state;
+    external_state *my = self->state;
     const dasim_algorithm *a = module_context_of(self).algorithm;
     if (op >= DASIM_OWN && (op == give_up_find(a) || op == repeat_find(a))) {
         open_request *timed_out = find_timed_out(my, arg, size);
@@ -724,7 +672,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
 
 static void on_timer(dasim_node *self, uint32_t timer)
 {
-    state *my = self->state;
+    external_state *my = self->state;
     if (timer == TIMER_WAKE) {
         my->wake = 0;
         let_work(self, EXTERNAL_WAKE, NOBODY, "");
@@ -743,7 +691,7 @@ static void on_timer(dasim_node *self, uint32_t timer)
 static void on_service_answer(dasim_node *self, const service_ticket *ticket)
 {
     if (services_take_answer(self, *ticket, next_line, sizeof next_line)) {
-        state *my = self->state;
+        external_state *my = self->state;
         services_find_mistake(next_line, my->service_error, sizeof my->service_error);
         dasim_note(self, "%s", next_line);
         tell(self, next_line);
@@ -769,7 +717,7 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
 static size_t state_size(const dasim_config *config)
 {
     (void)config;
-    return sizeof(state);
+    return sizeof(external_state);
 }
 
 static size_t stable_size(const dasim_config *config)
@@ -823,193 +771,13 @@ bool external_is_used(const scenario *s)
     return find_component(&s->world) < s->world.stack_size;
 }
 
-/* The first node with a remark of the most important kind; returns this kind. */
-static remark_kind find_remark(const scenario *s, const world *w, uint32_t *first)
-{
-    remark_kind kind = REMARK_NONE;
-    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        const state *of_node = state_of(w, node);
-        if (of_node->remark_kind > kind) {
-            kind = of_node->remark_kind;
-            *first = node;
-        }
-    }
-    return kind;
-}
-
-bool external_has_remarks(const scenario *s, const world *w)
-{
-    uint32_t node;
-    return find_remark(s, w, &node) != REMARK_NONE;
-}
-
-char *external_warning(const scenario *s, const world *w)
-{
-    uint32_t node = 0;
-    remark_kind kind = find_remark(s, w, &node);
-    if (kind < REMARK_ERROR) {
-        return NULL;
-    }
-    const state *of_node = state_of(w, node);
-    const char *last = of_node->last_error;
-    const bool has_other = kind == REMARK_ERROR && *last && strcmp(last, of_node->remark) != 0;
-    return g_strdup_printf("the program of node %" PRIu32 "%s: %s%s%s", node,
-                           kind == REMARK_ERROR ? " has written a stack trace" : "",
-                           of_node->remark, has_other ? "; the last one: " : "",
-                           has_other ? last : "");
-}
-
-char *external_file_hint(const scenario *s, const world *w)
-{
-    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        if (state_of(w, node)->may_need_files) {
-            return g_strdup_printf("if the program of node %" PRIu32 " has tried to create or "
-                                   "change a file: dasim does not allow that",
-                                   node);
-        }
-    }
-    return NULL;
-}
-
-/* The first node whose client has ignored a stray that fits this request; NOBODY: none. */
-static uint32_t find_stray(const world *w, const open_request *r)
-{
-    for (uint32_t node = 0; node < world_nodes(w); node++) {
-        const state *of_node = state_of(w, node);
-        for (const ignored_answer *a = of_node->strays; a < of_node->strays + STRAY_MAX; a++) {
-            if (a->number == r->number && reply_has_type_for(r, a->type)) {
-                return node;
-            }
-        }
-    }
-    return NOBODY;
-}
-
-/* An answer that was ignored before the request can still show why the program is confused. */
-static char *ignored_before_request(const world *w)
-{
-    for (uint32_t node = 0; node < world_nodes(w); node++) {
-        const state *of_node = state_of(w, node);
-        const ignored_answer *a = &of_node->last_ignored;
-        for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
-            if (r->number != 0 && request_is_answered(r) && a->number != 0 &&
-                reply_has_type_for(r, a->type)) {
-                return g_strdup_printf("the client of node %" PRIu32
-                                       " waits for the answer to msg_id %" PRIu64
-                                       "; before this request, it has ignored one of this type "
-                                       "with in_reply_to %" PRIu64,
-                                       node, r->number, a->number);
-            }
-        }
-    }
-    return NULL;
-}
-
-char *external_ignored_answer(const scenario *s, const world *w)
-{
-    if (!external_is_used(s)) {
-        return NULL;
-    }
-    for (uint32_t node = 0; node < world_nodes(w); node++) {
-        const state *of_node = state_of(w, node);
-        for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
-            bool waits = r->number != 0 && request_is_answered(r);
-            uint32_t other = waits ? find_stray(w, r) : NOBODY;
-            if (r->ignored != 0) {
-                return g_strdup_printf(
-                    "the client of node %" PRIu32 " waits for the answer to msg_id %" PRIu64
-                    "; it has ignored one of this type with in_reply_to %" PRIu64,
-                    node, r->number, r->ignored);
-            }
-            if (other != NOBODY) {
-                return g_strdup_printf("the client of node %" PRIu32
-                                       " waits for the answer to msg_id %" PRIu64
-                                       "; one of this type with this in_reply_to went to c%" PRIu32
-                                       ", which has ignored it",
-                                       node, r->number, other);
-            }
-        }
-    }
-    return ignored_before_request(w);
-}
-
-/* What can keep a program from answering. */
-static char *find_obstacle(const scenario *s, const world *w)
-{
-    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        const state *its = state_of(w, node);
-        if (its->is_busy || its->has_input) {
-            return g_strdup_printf("the program of node %" PRIu32 " %s", node,
-                                   its->is_busy
-                                       ? "is in a busy wait: it reads the clock again and again"
-                                       : "has not read its last lines; does it wait or sleep in "
-                                         "the loop that reads them?");
-        }
-        if (its->service_error[0]) {
-            return g_strdup_printf("a service has refused a request of node %" PRIu32 ": %s", node,
-                                   its->service_error);
-        }
-    }
-    return NULL;
-}
-
-static char *missing_init(uint32_t node)
-{
-    return g_strdup_printf("the program of node %" PRIu32
-                           " has not answered init; if it has had time to start, " FLUSH_HINT
-                           " Is the `dest` of its answer the `src` of init?",
-                           node);
-}
-
-char *external_missing_start(const scenario *s, const world *w)
-{
-    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        const state *its = state_of(w, node);
-        const bool has_had_time =
-            its->init == 1 && world_is_up(w, node) && !world_is_paused(w, node);
-        if (has_had_time && !its->is_ready) {
-            return missing_init(node);
-        }
-        if (has_had_time && its->owes_topology) {
-            return g_strdup_printf("the program of node %" PRIu32 " has not answered topology",
-                                   node);
-        }
-    }
-    return NULL;
-}
-
-char *external_missing_answer(const scenario *s, const world *w)
-{
-    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        const state *of_node = state_of(w, node);
-        if (!of_node->is_ready && has_open_request(of_node)) {
-            return missing_init(node);
-        }
-        for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
-            if (r->refusals > 0 && (request_is_answered(r) || r->is_refused)) {
-                return g_strdup_printf(
-                    "the client of node %" PRIu32 " has received %" PRIu32
-                    " error%s instead of its answer, the last with the code %" PRId64,
-                    node, r->refusals, plural_s(r->refusals), r->code);
-            }
-            if (r->attempts > 0) {
-                return g_strdup_printf("the client of node %" PRIu32
-                                       " has repeated its final read after each `timeout`, but no "
-                                       "attempt has an answer",
-                                       node);
-            }
-        }
-    }
-    return find_obstacle(s, w);
-}
-
 char *external_buffered_line(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
         const external_request request = {.kind = EXTERNAL_END, .node = node};
         external_answer a;
         char shown[128];
-        if (state_of(w, node)->init == 0) {
+        if (external_state_of(w, node)->init == 0) {
             continue; /* the launcher can still have a program of an earlier run */
         }
         if (is_answer_left || !transfer_send(external_launcher, &request, sizeof request) ||
