@@ -10,6 +10,7 @@
  *                              -> WAITING -> READY     -> RUNNING
  *                              -> WAITING (woken)      -> WAITING
  *                              -> WAITING (timeout)    -> RUNNING
+ *                              -> WAITING (timeout)    -> WAITING, see postpones_timeout()
  *                              -> STOPPED (drained, so it does not send its request)
  *   crash: all except NEW and OVER -> DEAD (-> STARTING with on_recover)
  *   kill:  all except NEW, OVER and DEAD -> OVER. Its alarm has 0 as the number of the operation
@@ -224,13 +225,17 @@ static void begin_step(const processes *self, world *w, uint32_t id, const opera
     process_count_step(self, w, id, only_looks(o));
 }
 
+/* Can the answer to its operation depend on a further call of another process? */
+static bool needs_process(const process *p)
+{
+    return p->kind == OPERATION_CALL || p->kind == OPERATION_AWAIT || p->kind == OPERATION_HEAR;
+}
+
 bool process_holds_and_waits(const processes *self, const world *w, uint32_t id)
 {
     const process *p = &process_state_of(self, w)->processes[id];
-    bool needs_process =
-        p->kind == OPERATION_CALL || p->kind == OPERATION_AWAIT || p->kind == OPERATION_HEAR;
     return p->holds > 0 &&
-           (p->phase == PHASE_STOPPED || (p->phase == PHASE_WAITING && needs_process));
+           (p->phase == PHASE_STOPPED || (p->phase == PHASE_WAITING && needs_process(p)));
 }
 
 static bool has_waiting_holder(const processes *self, const world *w)
@@ -251,6 +256,19 @@ static bool must_stop(const processes *self, world *w, uint32_t id, const operat
     }
     return s->processes[id].holds == 0 && o->kind != OPERATION_SLEEP &&
            (o->kind == OPERATION_LOCK || !has_waiting_holder(self, w));
+}
+
+/* Has drain() stopped a process that would have done something new by now? */
+static bool misses_steps(const processes *self, const world *w)
+{
+    const process_state *s = process_state_of(self, w);
+    bool misses = false;
+    for (uint32_t i = 0; s->stopped > 0 && i < self->count && !misses; i++) {
+        const process *p = &s->processes[i];
+        misses =
+            p->phase == PHASE_STOPPED && p->since < world_now(w) && !process_repeats(self, w, i);
+    }
+    return misses;
 }
 
 static void block(const processes *self, world *w, uint32_t id, const operation *o)
@@ -396,6 +414,8 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
             if (next.size > 0) { /* no other record need show this time and this process */
                 world_note(w, process_node(self, s, id), id, next.text, next.size);
             }
+            const process *p = &s->processes[id];
+            s->fails_after_stop = (p->is_idle || p->holds > 0) && misses_steps(self, w);
             /* The run ends here. Records of its end would show effects before their cause. */
             s->processes[id].since = world_now(w);
             process_change(s, &s->processes[id], PHASE_OVER, s->processes[id].holds);
@@ -420,9 +440,22 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
     }
 }
 
+/* A stopped process could have ended this wait in time, so the end of the workload would be the
+ * cause of the timeout. Such a timeout lies beyond the end of the run. */
+static bool postpones_timeout(const processes *self, const world *w, uint32_t id)
+{
+    const process *p = &process_state_of(self, w)->processes[id];
+    return needs_process(p) && p->until > p->since && misses_steps(self, w) &&
+           !process_repeats(self, w, id);
+}
+
 static void time_out(const processes *self, world *w, uint32_t id)
 {
     process *p = &process_state_of(self, w)->processes[id];
+    if (postpones_timeout(self, w, id)) {
+        p->until = INT64_MAX;
+        return;
+    }
     if (p->kind == OPERATION_CALL) {
         process_give_up(self, w, id); /* the process waits until this is answered */
         return;
@@ -496,6 +529,11 @@ bool processes_have_left_request(const processes *self, const world *w)
 bool processes_have_stopped(const processes *self, const world *w)
 {
     return process_state_of(self, w)->stopped > 0;
+}
+
+bool processes_fail_after_stop(const processes *self, const world *w)
+{
+    return process_state_of(self, w)->fails_after_stop;
 }
 
 bool processes_await_grant(const processes *self, const world *w)

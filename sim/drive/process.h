@@ -268,6 +268,8 @@ uint32_t processes_busy(const processes *p, const world *w);
 bool processes_have_left_request(const processes *p, const world *w);
 /* Does a process stand still only because the workload has ended? */
 bool processes_have_stopped(const processes *p, const world *w);
+/* Has a process failed, and can the reason be that drain() had stopped another one before? */
+bool processes_fail_after_stop(const processes *p, const world *w);
 /* Does it hold a resource, and wait for something that another process can cause, or stand still
  * in a loop? */
 bool process_holds_and_waits(const processes *p, const world *w, uint32_t process);

@@ -178,7 +178,8 @@ typedef struct process_state {
     last_change change;
     uint32_t endless;          /* ID + 1 of a process that does not let the time advance; 0: none */
     uint32_t has_left_request; /* see processes_have_left_request() */
-    uint64_t has_awaited_lock; /* a process has waited for an indication of the lock component */
+    uint32_t has_awaited_lock; /* a process has waited for an indication of the lock component */
+    uint32_t fails_after_stop; /* see processes_fail_after_stop() */
     process processes[];       /* those of the scenario, then slots for children */
 } process_state;
 

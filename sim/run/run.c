@@ -113,7 +113,15 @@ static bool has_events_left(execution *x, uint64_t done, uint64_t *left)
 static void end_by_scenario(execution *x, const GError *error)
 {
     bool is_limit = g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_LIMIT);
-    if (g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_ASSERTION)) {
+    bool is_assertion = g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_ASSERTION);
+    const session *s = x->session;
+    if (is_assertion && s->processes && processes_fail_after_stop(s->processes, s->world)) {
+        execution_end_early(
+            x, RUN_LIMIT,
+            g_strdup_printf("the end of the workload has stopped processes, and this can be why an "
+                            "assertion failed after it: %s; set a longer `duration`",
+                            error->message));
+    } else if (is_assertion) {
         execution_end_early(x, RUN_CHECK, g_strconcat(RUN_PROCESS_ASSERTION, error->message, NULL));
     } else {
         execution_end_early(x, is_limit ? RUN_LIMIT : RUN_CALLBACK, g_strdup(error->message));
@@ -599,8 +607,9 @@ static void finish(execution *x)
         end.cuts_event |= world_is_halted(w);
         /* The result has the failed assertion. As after one of a handler, the functions of
          * properties and measures can still be called. */
-        if (r->status == RUN_CHECK && g_error_matches(scenario_callback_error(x->scenario),
-                                                      SCENARIO_ERROR, SCENARIO_ERROR_ASSERTION)) {
+        if ((r->status == RUN_CHECK || r->status == RUN_LIMIT) &&
+            g_error_matches(scenario_callback_error(x->scenario), SCENARIO_ERROR,
+                            SCENARIO_ERROR_ASSERTION)) {
             g_error_free(scenario_take_error(x->scenario));
         }
         bool had_error = scenario_callback_error(x->scenario) != NULL;

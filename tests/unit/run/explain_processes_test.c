@@ -399,3 +399,30 @@ Test (explain_processes, a_killer_can_wait_for_a_message_of_a_process_that_goes_
         "p:send(0, 'now') end) } }",
         "every_process_ends inconclusive", true);
 }
+
+/* B posts `s` at 1.5 s, but the workload ends at 1 s. */
+#define BEHIND_STOPPED(body)                                                                       \
+    "local posted return scenario { nodes = 1, run = channel.shared_memory {}, duration = '1s', "  \
+    "processes = { process(0, { name = 'A' }, function(p) local s, m = p:semaphore('s', 0), "      \
+    "p:mutex('m') " body " end), process(0, { name = 'B' }, function(p) p:serve() local s = "      \
+    "p:semaphore('s', 0) p:sleep('1500ms') p:post(s) posted = true end), process(0, function(p) "  \
+    "p:serve() p:wait(p:semaphore('requests', 0)) end) } }"
+
+Test (explain_processes, the_end_of_the_workload_causes_no_timeout) {
+    static const char *const scenarios[] =
+        {BEHIND_STOPPED("assert(p:wait(s, { timeout = '3s' }))"),
+         BEHIND_STOPPED("p:lock(m) if p:wait(s, { timeout = '3s' }) then p:lock(m) end"),
+         BEHIND_STOPPED("p:wait(p:fork(function(c) c:wait(c:semaphore('s', 0)) end), "
+                        "{ timeout = '3s' })")};
+    for (size_t i = 0; i < G_N_ELEMENTS(scenarios); i++) {
+        expect_words(scenarios[i], "not ended: A (line 1) in p:wait(", true);
+        expect_words(scenarios[i], "assertion", false);
+    }
+    expect_words(BEHIND_STOPPED("assert(p:wait(s, { timeout = '1200ms' }))"),
+                 "an assertion failed:", true);
+}
+
+Test (explain_processes, an_assertion_after_the_stop_of_another_process_is_inconclusive) {
+    expect_words(BEHIND_STOPPED("p:sleep('3s') assert(posted)"), "has stopped processes", true);
+    expect_words(BEHIND_STOPPED("p:sleep('1200ms') assert(posted)"), "an assertion failed:", true);
+}
