@@ -60,6 +60,7 @@ struct breaches {
     GArray *storage_losses; /* storage_loss */
     GArray *timing;         /* timing_fault */
     map lasting;            /* kind and node -> index in `timing` of the fault that has not ended */
+    map resumed;            /* node -> index in `timing` of its last pause that has ended */
     map joined;             /* node of `late` -> its first BOOT; INT64_MAX: none yet */
     GArray *first_crashes;  /* record, see breaches_first_crashes() */
     map crashed;            /* the keys are the nodes of `first_crashes` */
@@ -131,6 +132,7 @@ breaches *breaches_new(const world *w)
     b->storage_losses = g_array_new(FALSE, FALSE, sizeof(storage_loss));
     b->timing = g_array_new(FALSE, FALSE, sizeof(timing_fault));
     map_init(&b->lasting, sizeof(int64_t));
+    map_init(&b->resumed, sizeof(int64_t));
     map_init(&b->led_at, sizeof(int64_t));
     b->clocks = clock_history_new(b->nodes);
     map_init(&b->lost_copies, sizeof(lost_copies));
@@ -195,6 +197,7 @@ void breaches_free(breaches *b)
         g_array_free(b->timing, TRUE);
         g_array_free(b->storage_losses, TRUE);
         map_clear(&b->lasting);
+        map_clear(&b->resumed);
         clock_history_free(b->clocks);
         g_free(b->involved);
         map_clear(&b->led_at);
@@ -460,6 +463,7 @@ static void end_pause(breaches *b, const world *w, const record *r)
     timing_fault *pause = end_lasting(b, TIMING_PAUSE, r);
     if (pause) {
         pause->was_idle = r->kind == RECORD_RESUME && !world_has_waiting_events(w, r->node);
+        map_put(&b->resumed, r->node, pause - &g_array_index(b->timing, timing_fault, 0));
     }
 }
 
@@ -514,6 +518,17 @@ static bool is_paused_for(const breaches *b, const world *w, uint32_t node, int6
                : world_is_paused(w, node);
 }
 
+/* The earliest time at which a timer that the node handles now can have been due. */
+static int64_t earliest_due(const breaches *b, const record *r)
+{
+    int64_t index;
+    if (!map_get(&b->resumed, r->node, &index)) {
+        return r->at;
+    }
+    const timing_fault *pause = &g_array_index(b->timing, timing_fault, index);
+    return pause->end.at == r->at ? pause->since.at : r->at;
+}
+
 /* Without losses, a pause of half a timeout explains a violation by itself, but the detector has
  * made a mistake all the same. */
 static void on_wrong_suspicion(breaches *b, const world *w, const record *r, uint32_t node)
@@ -523,8 +538,10 @@ static void on_wrong_suspicion(breaches *b, const world *w, const record *r, uin
     const int64_t timeout = component_timeout(&world_config_of(w)->stack[r->component]);
     const __int128 billion = 1000000000, rate = billion + world_clock_drift(w, r->node);
     const int64_t waited = (int64_t)MIN((timeout * billion + rate - 1) / rate, r->at);
+    const int64_t due = earliest_due(b, r);
     const wrong_suspicion next =
-        suspicion_log_examine(log, r, node, timeout > 0 ? r->at - waited : INT64_MAX);
+        suspicion_log_examine(log, r, node, timeout > 0 ? due - waited : INT64_MAX,
+                              due + MIN(waited, r->at - due));
     if (next.losses > 0 || !is_paused_for(b, w, node, timeout / 2)) {
         suspicion_log_add(log, &next);
         d->suspected = d->suspicion.number == 0 ? node : d->suspected;

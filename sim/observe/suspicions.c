@@ -73,7 +73,7 @@ void suspicion_log_add_loss(suspicion_log *log, const record *lost, int64_t due_
 }
 
 wrong_suspicion suspicion_log_examine(const suspicion_log *log, const record *suspect,
-                                      uint32_t suspected, int64_t since)
+                                      uint32_t suspected, int64_t since, int64_t until)
 {
     wrong_suspicion found = {{suspect->number, suspect->at}, suspect->node, suspected};
     const watched_link *link = map_find(&log->links, link_key(suspected, suspect->node));
@@ -82,7 +82,7 @@ wrong_suspicion suspicion_log_examine(const suspicion_log *log, const record *su
         if (each->due_at < since) {
             break;
         }
-        if (each->due_at <= suspect->at) {
+        if (each->due_at <= until) {
             found.losses++;
             found.first_loss = each->lost;
         } else {

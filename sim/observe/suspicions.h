@@ -24,10 +24,10 @@ void suspicion_log_free(suspicion_log *log);
 
 /* `due_at`: the earliest time at which the message could have arrived. */
 void suspicion_log_add_loss(suspicion_log *log, const record *lost, int64_t due_at);
-/* The suspicion of this SUSPECT, with the lost messages that were due from the time `since` on.
+/* The suspicion of this SUSPECT, with the lost messages that were due from `since` to `until`.
  * Only the last 65,536 losses of the detector are known. */
 wrong_suspicion suspicion_log_examine(const suspicion_log *log, const record *suspect,
-                                      uint32_t suspected, int64_t since);
+                                      uint32_t suspected, int64_t since, int64_t until);
 /* A long run keeps only its first ones. */
 void suspicion_log_add(suspicion_log *log, const wrong_suspicion *next);
 void suspicion_log_end(suspicion_log *log, uint32_t node, uint32_t suspected);

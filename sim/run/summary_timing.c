@@ -508,7 +508,7 @@ typedef struct causes {
     uint32_t count;
     bool names_slowest; /* together with a clock */
     bool has_message;   /* the text names a slow message, which `count` leaves out */
-    /* The length of the longest pause that is a possible cause and can have delayed the slowest
+    /* The length of the longest pause that is long enough and can have delayed the slowest
      * message: the pause has ended before this message was delivered. */
     int64_t longest_pause;
 } causes;
@@ -604,9 +604,7 @@ static causes append_faults(GString *text, const timing *t, const run_result *r,
     append_clocks(text, &of_clocks, clocks, BEFORE_FAULTS, &found);
     for (uint32_t i = count; i-- > 0;) {
         const timing_fault *f = &all[i];
-        if (f->since.at > until.at ||
-            !(is_possible(&of_clocks, f) || can_delay_end_of_lease(t, f, r, until)) ||
-            is_harmless_pause(t, f, r->breaches, until) ||
+        if (!(is_possible(&of_clocks, f) || can_delay_end_of_lease(t, f, r, until)) ||
             (f->kind == TIMING_STEP &&
              !clock_matters(&of_clocks, r->breaches, f->node, f->since.record))) {
             continue;
@@ -614,7 +612,8 @@ static causes append_faults(GString *text, const timing *t, const run_result *r,
         if (f->kind == TIMING_PAUSE && has_delayed(f, r, slowest)) {
             found.longest_pause = MAX(found.longest_pause, f->amount);
         }
-        if (is_byzantine(r, f->node)) {
+        if (f->since.at > until.at || is_harmless_pause(t, f, r->breaches, until) ||
+            is_byzantine(r, f->node)) {
             continue; /* but the delays that its pause explains are no slow messages */
         }
         if (begin_cause(text, &found)) {

@@ -241,3 +241,23 @@ Test (explain_suspicions, the_count_says_that_it_includes_the_time_that_a_proper
                                                                    "at('100ms', partition({ 2 }))"),
                  "4 times in the whole run", true);
 }
+
+#define PAUSED_BULLY(faults)                                                                       \
+    "return scenario { nodes = 2, duration = '1s', links = { latency = '2ms' }, run = "            \
+    "election.bully { timeout = '20ms', failure_detector = failure_detector.heartbeat { "          \
+    "interval = '20ms', timeout = '50ms' } }, expect = { one_leader_per_term = 'holds' }, "        \
+    "faults = { " faults " } }"
+
+Test (explain_suspicions, a_message_that_waits_for_the_end_of_a_harmless_pause_is_not_slow) {
+    expect_words(PAUSED_BULLY("at('100ms', pause(0, { lasts = '200ms' })), at('110ms', elect(0)), "
+                              "at('200ms', partition({ 0 }, { 1 }))"),
+                 "the slowest message", false);
+}
+
+Test (explain_suspicions, losses_count_only_until_the_timer_of_a_paused_node_is_due) {
+#define CUT_IN_PAUSE                                                                               \
+    "at('85ms', pause(0, { lasts = '300ms' })), at('350ms', cut(1, 0, { lasts = '100ms' }))"
+    expect_words(PAUSED_BULLY(CUT_IN_PAUSE), "HEARTBEAT from node 1", false);
+    expect_words(PAUSED_BULLY("at('50ms', cut(1, 0, { lasts = '60ms' })), " CUT_IN_PAUSE),
+                 "HEARTBEAT from node 1 to node 0 was lost at 60.0 ms", true);
+}
