@@ -39,7 +39,7 @@ static void put_counted_set(page *p, const scenario *s)
             p, "not_a_list", "not a list",
             g_strdup_printf(
                 "line %d uses `%s` as a list, but its keys are nodes or values; "
-                "# and ipairs() skip key 0 and can stop at any gap, so a "
+                "#, ipairs() and `table` functions skip key 0 and can stop at any gap, so a "
                 "verdict can be wrong unless you mean that; to visit or count all entries, write a "
                 "loop with pairs(%s)",
                 s->counted_line, s->counted_set, s->counted_set));

@@ -396,7 +396,7 @@ static void read_receiver(const input *in, const body *b, size_t n, uint32_t rec
     report_name(in, (fact){FACT_SENDS_TO_KEY, b->lines[n], .path = &path}, key, none, none);
 }
 
-/* Instruction n uses the register `value` with # or ipairs(). */
+/* Instruction n uses the register `value` as a list: with #, ipairs() and the like. */
 static void read_use_as_list(const input *in, const body *b, size_t n, uint32_t value)
 {
     const text none = {.size = 0};
@@ -665,7 +665,7 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             if (b != 2 && text_is(before, send.bytes)) {
                 read_receiver(in, code, n, a + 2);
             }
-            if (b == 2 && text_is(before, "ipairs")) {
+            if (b != 1 && flow_skips_entry_zero(code, n)) {
                 read_use_as_list(in, code, n, a + 1);
             }
             if (b == 3) {

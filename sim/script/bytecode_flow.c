@@ -307,9 +307,28 @@ static bool adds_to_set(const body *b, size_t n)
                                        (store.k && b->constants[store.c].is_true)));
 }
 
-/* Instruction n copies a table. Is the copy the argument of a function that only reads it? */
+bool flow_skips_entry_zero(const body *b, size_t n)
+{
+    const origin call = {b, n};
+    const bool has_one_argument = decode(b, n).b == 2;
+    return (has_one_argument && text_is(flow_callee(call), "ipairs")) ||
+           (has_one_argument && flow_member_called(call, "unpack").in) ||
+           flow_member_called(call, "sort").in;
+}
+
+/* Instruction n copies a table. Is the copy the argument of a function that adds no entry? */
 static bool is_only_visited(const body *b, size_t n)
 {
+    enum { CALL_WITHIN = 2 }; /* one further argument can follow */
+    for (size_t at = n + 1; at <= n + CALL_WITHIN && at < b->count; at++) {
+        const decoded call = decode(b, at);
+        if (call.operation == OP_CALL && call.a + 1 == decode(b, n).a) {
+            if (flow_skips_entry_zero(b, at)) {
+                return true;
+            }
+            break;
+        }
+    }
     const decoded load = decode(b, n - 1);
     const text name = load.operation == OP_GETTABUP ? b->constants[load.c] : (text){.size = 0};
     return text_is(name, "pairs") || text_is(name, "ipairs") || text_is(name, "next");

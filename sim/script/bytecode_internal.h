@@ -107,6 +107,9 @@ void flow_path(origin of, value_path *path);
 /* The table of a loop with pairs() or ipairs(), if the value is a copy of the key of this loop.
  * Then it sets `key` to the name of that variable. */
 origin flow_table_of_key(const body *b, size_t n, uint32_t value, text *key);
+/* Instruction n is a call. Does it take its first argument as a list from 1 on, as ipairs(t),
+ * table.unpack(t) and table.sort(t) do? */
+bool flow_skips_entry_zero(const body *b, size_t n);
 /* The local variable whose table the value is, if this table begins empty and is only filled as a
  * set, t[e.value] = true, or by node, t[e.node] = x, also in a loop over all nodes.
  * Otherwise NULL. */

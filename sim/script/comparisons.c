@@ -71,7 +71,7 @@ bool judgement_allows(const judgement *j, const shape *value, bool can_be_nil)
         return j->is_nobody ? value->kind == SHAPE_NODE
                             : j->is_copy || (shape_is_leaf(value) && !j->is_with_table);
     case COMPARED_PARAMETER: /* in a handler, this is `me` itself */
-        return j->is_copy && !j->is_whole_node;
+        return j->is_copy && !j->is_with_table_of_run;
     default: /* a test for nil is a harmless guard, unless it is meant as one for nobody, or a
               * branch needs nil in a field of a node that is up */
         can_be_nil |= j->is_copy && j->fact->with == COMPARED_NIL && value->kind != SHAPE_NODE &&
@@ -244,11 +244,14 @@ void judgement_refuse(const judgement *j, const shape *value)
                 "%s is %s, so it is never nobody; only a field with the default nobody can be",
                 name, kinds[value->kind]);
     }
-    if (j->is_whole_node) {
-        fail_at(L, f->line,
-                "%s is %s, so it is never equal to the table run.nodes[...]; compare it with a "
-                "field, or with the ID: for id, node in pairs(run.nodes)",
-                name, kinds[value->kind]);
+    if (j->is_with_table_of_run) {
+        const value_path *table = f->outer_path;
+        fail_at(L, f->line, "%s is %s, so it is never equal to the table %s; compare it with %s",
+                name, kinds[value->kind], value_path_push(L, table),
+                table->count == 1 ? "its length (#), or with a field of an entry"
+                : strcmp(table->steps[0], "nodes") == 0
+                    ? "a field, or with the ID: for id, node in pairs(run.nodes)"
+                    : "a field of this operation");
     }
     if (value == &any_method) {
         fail_at(L, f->line, "%s is a method, %s; write :%s()", name, results[f->with],

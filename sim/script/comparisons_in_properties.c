@@ -349,12 +349,16 @@ static void judge_nodes(judgement *j)
     judge_components(j, judge_node_field);
 }
 
-/* e.node == run.nodes[i] */
-static bool compares_with_node(const fact *f)
+/* e.node == run.nodes[i], e.value == run.GO[1], e.name == run.DONE */
+static bool compares_with_table_of_run(lua_State *L, const fact *f)
 {
     const value_path *other = f->outer_path;
-    return f->with == COMPARED_PARAMETER && strcmp(other->root, f->path->root) == 0 &&
-           other->count == 2 && strcmp(other->steps[0], "nodes") == 0 && other->steps[1][0] == '\0';
+    if (f->with != COMPARED_PARAMETER || strcmp(other->root, f->path->root) != 0 ||
+        !(other->count == 1 || (other->count == 2 && other->steps[1][0] == '\0'))) {
+        return false;
+    }
+    const char *list = other->steps[0];
+    return strcmp(list, "nodes") == 0 || strcmp(list, "history") == 0 || is_operation(L, list);
 }
 
 static bool starts_at_run(const data_search *s, int watcher, const value_path *path)
@@ -405,7 +409,7 @@ static void check_in_watcher(const data_search *s, int watcher, const fact *f, u
                    f,
                    .is_copy = true,
                    .is_nobody = compares_with_nobody(f),
-                   .is_whole_node = compares_with_node(f),
+                   .is_with_table_of_run = compares_with_table_of_run(L, f),
                    .others = others};
     luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
     sandbox_charge(L, 2 * OPERATIONS_MAX * of->out->world.stack_size);
@@ -436,6 +440,11 @@ static void check_in_watcher(const data_search *s, int watcher, const fact *f, u
     }
     if (f->with == COMPARED_TEXT && strcmp(path->steps[path->count - 1], "name") == 0) {
         check_operation_name(L, f, is_run);
+    }
+    if (is_run && j.is_with_table_of_run && f->outer_path->count == 1 && path->count == 3 &&
+        strcmp(path->steps[2], "name") == 0 && is_operation(L, f->outer_path->steps[0])) {
+        fail_at(L, f->line, "run.%s is a list, so it is never equal to a name; write \"%s\"",
+                f->outer_path->steps[0], f->outer_path->steps[0]);
     }
 }
 

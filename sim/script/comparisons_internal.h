@@ -9,11 +9,11 @@
 typedef struct judgement {
     lua_State *L;
     const fact *fact;
-    bool is_copy;       /* the value comes from `run`: it can be nil, and nested values are flat */
-    bool exists;        /* ... but this one is not nil */
-    bool is_own;        /* it is a field of `me` */
-    bool is_nobody;     /* it is compared with nobody */
-    bool is_whole_node; /* it is compared with run.nodes[i] */
+    bool is_copy;   /* the value comes from `run`: it can be nil, and nested values are flat */
+    bool exists;    /* ... but this one is not nil */
+    bool is_own;    /* it is a field of `me` */
+    bool is_nobody; /* it is compared with nobody */
+    bool is_with_table_of_run; /* it is compared with run.nodes[i], run.DONE or run.DONE[i] */
     bool is_with_table; /* it is certain to be compared with a table outside of the function */
     uint32_t others;    /* a bit for each component that a name such as "raft.role" excludes */
     const shape *wrong; /* a declaration for which the comparison is a mistake */

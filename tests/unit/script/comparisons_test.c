@@ -173,6 +173,15 @@ Test (comparisons, a_variant_can_declare_its_names_in_any_way) {
     }
 }
 
+Test (comparisons, a_field_is_never_equal_to_an_operation_or_a_list_of_them) {
+    check("", "print(run.DONE[1].value == run.FAILED[1])", "a field of this operation");
+    check("", "for _, e in ipairs(run.history) do print(run.nodes[0].n ~= e) end",
+          "a field of this operation");
+    check("", "print(run.nodes[0].n == run.DONE)", "its length (#)");
+    check("", "print(run.history[1].name == run.DONE)", "write \"DONE\"");
+    check("", "print(run.history[1] == run.DONE[1], run.nodes[0].n == #run.DONE)", NULL);
+}
+
 Test (comparisons, a_field_is_never_equal_to_a_whole_node) {
     check("", "for _, node in pairs(run.nodes) do print(run.DONE[1].node == node) end",
           "or with the ID");
@@ -706,6 +715,10 @@ Test (comparisons, a_set_that_is_used_as_a_list_is_noted) {
     cr_expect(counts_a_set("t[e.value] = true", "return #t"));
     cr_expect(counts_a_set("t[e] = true", "return #t"));
     cr_expect(counts_a_set("t[e.node] = e.value", "for _, v in ipairs(t) do end"));
+    cr_expect(counts_a_set("t[e.node] = e.value", "return math.max(table.unpack(t))"));
+    cr_expect(
+        counts_a_set("t[e.node] = e.value", "table.sort(t, function(a, b) return a > b end)"));
+    cr_expect(!counts_a_set("t[e.node] = e.value", "return table.unpack(t, 0, #t)"));
     cr_expect(!counts_a_set("t[e.node] = e.value", "for _, v in pairs(t) do end"));
     cr_expect(!counts_a_set("t[e.index] = e.value", "return #t"));
     cr_expect(!counts_a_set("t[i] = true", "return #t"));
