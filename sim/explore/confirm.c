@@ -168,7 +168,7 @@ static char *repeat_violation(exploration *x, catalogue *modules)
             const bool passes = !words && confirm_can_become_true(x) && confirm_may_try_more(x) &&
                                 confirm_becomes_true(x, modules);
             confirm_set_doubt(x, words    ? ""
-                                 : passes ? judge_true_again
+                                 : passes ? judge_true_again(x->result.property)
                                           : confirm_why_not_repeated(x));
         }
         if (error && !words && needs_run) {

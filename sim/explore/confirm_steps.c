@@ -74,7 +74,7 @@ static bool still_fails(exploration *x, trial *t, const char *text)
     scenario_free(s);
     is_true = is_true || (is_cut && confirm_becomes_true(x, t->modules));
     if (is_true) {
-        confirm_set_doubt(x, judge_true_again);
+        confirm_set_doubt(x, judge_true_again(x->result.property));
     }
     return !is_true && !t->error;
 }

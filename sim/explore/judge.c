@@ -735,9 +735,16 @@ bool judge_holds(property_judge *j, uint32_t number, const property *p)
     return holds;
 }
 
-const char judge_true_again[] =
-    "it is false for some time and then true again, so its verdict depends on when a run ends; if "
-    "only the end matters, give it `liveness = true`";
+#define TRUE_AGAIN                                                                                 \
+    "it is false for some time and then true again, so its verdict depends on when a run ends; "
+
+const char *judge_true_again(const property *p)
+{
+    return scenario_has_moments(p)
+               ? TRUE_AGAIN "despite `at`, the function is also called at the end of a run, which "
+                            "can follow any operation"
+               : TRUE_AGAIN "if only the end matters, give it `liveness = true`";
+}
 
 void judge_note_early(property_judge *j, const property *p, early_violation early)
 {
@@ -746,7 +753,7 @@ void judge_note_early(property_judge *j, const property *p, early_violation earl
     if (early == EARLY_PASSES && p->allows_later_writes) {
         each->is_final = true;
     } else if (early == EARLY_PASSES && each->doubt == NULL) {
-        each->doubt = g_strdup(judge_true_again);
+        each->doubt = g_strdup(judge_true_again(p));
     }
 }
 

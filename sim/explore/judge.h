@@ -64,7 +64,7 @@ typedef enum early_violation {
 } early_violation;
 
 /* Why such a property() has no verdict. */
-extern const char judge_true_again[];
+const char *judge_true_again(const property *p);
 
 /* judge_state() has returned `p` before the end of a run. Must the search test whether it stays? */
 bool judge_can_pass(const property_judge *j, const property *p);
