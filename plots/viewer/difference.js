@@ -44,10 +44,14 @@ function findDifference(a, b) {
     return index < max ? { index, isOfState: true } : null;
 }
 
+function hasCutList(run, index) {
+    return index < run.count && / and \d+ more/.test(bodyOf(run, index));
+}
+
 /* The page lacks the ends of long lists, so records before `end` can differ although they look equal. */
 function hiddenDifferenceInWords(run, end) {
     for (let index = 0; index < end; index++) {
-        if (/ and \d+ more/.test(bodyOf(run, index))) {
+        if (hasCutList(run, index)) {
             return `; the ends of long lists are not compared, first in record #${groupThousands(run.number[index])}`;
         }
     }
@@ -146,11 +150,19 @@ function stateDifferences(index) {
     return found;
 }
 
+/* Only equal digests show that two records are also equal in what the page leaves out. */
+function equalityInWords(index) {
+    const [a, b] = app.runs;
+    const what = haveSameFields(a, b) ? 'the record and the state of every node' : 'the records';
+    const rest = hasCutList(a, index) && a.about.digest !== b.about.digest ? ' as far as the page shows them; the end of a long list is not compared' : '';
+    return `Nothing: ${what} are equal${rest}.`;
+}
+
 function differencesBlock(index) {
     const rows = [...recordDifferences(index), ...stateDifferences(index)];
     const number = app.run.number[Math.min(index, app.run.count - 1)];
     return h('div.differences', h('h2', `Differences at record #${number}`),
-        rows.length === 0 ? h('p.quiet', haveSameFields(...app.runs) ? 'Nothing: the record and the state of every node are equal.' : 'Nothing: the records are equal.')
+        rows.length === 0 ? h('p.quiet', equalityInWords(index))
             : h('table', h('thead', h('tr', h('th', ''), app.runs.map((run) => h('th', run.side)))),
                 h('tbody', rows.slice(0, DIFFERENCES_LISTED_MAX).map(([what, a, b]) => h('tr', h('th', what), h('td.mono', a), h('td.mono', b))))),
         rows.length > DIFFERENCES_LISTED_MAX && h('p.quiet', 'and more'));

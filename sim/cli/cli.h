@@ -222,6 +222,8 @@ void cli_catch_signals(void);
 /* While a command loads its scenario, it has no results to keep: then a signal ends it
  * immediately. */
 void cli_set_starting(bool is);
+/* The command stores results while it works, so no signal loses all of them. */
+void cli_set_has_database(bool has);
 /* All work is done. So SIGXCPU, which only warns that time is short, no longer ends the process. */
 void cli_set_complete(void);
 void cli_raise_again(void); /* ends the process if a signal was caught */

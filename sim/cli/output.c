@@ -484,11 +484,16 @@ bool cli_colour(void)
            (terminal == NULL || strcmp(terminal, "dumb") != 0);
 }
 
-static volatile sig_atomic_t is_starting;
+static volatile sig_atomic_t is_starting, has_database;
 
 void cli_set_starting(bool is)
 {
     is_starting = is;
+}
+
+void cli_set_has_database(bool has)
+{
+    has_database = has;
 }
 
 /* The first signal asks the command to end and to write what it has, however long that takes. One
@@ -519,10 +524,12 @@ static void on_signal(int number)
                   "them\n");
     } else if (count == ABANDONS) {
         remove_unfinished();
-        transfer_try_complaint(pipes_are_ending()
-                                   ? "dasim: interrupted again; the output to a pipe is "
-                                     "incomplete, but no file is lost\n"
-                                   : "dasim: interrupted again; the results are lost\n");
+        transfer_try_complaint(
+            pipes_are_ending() ? "dasim: interrupted again; the output to a pipe is "
+                                 "incomplete, but no file is lost\n"
+            : has_database     ? "dasim: interrupted again; the summary is lost, but the "
+                                 "database keeps its runs, and the same command continues\n"
+                               : "dasim: interrupted again; the results are lost\n");
         signal(cli_signal, SIG_DFL); /* the process ends as by the signal that was caught first */
         raise(cli_signal);
     }

@@ -322,6 +322,7 @@ static int run(int count, char **words)
         path = arguments_path(&a);
         o.path = (const char *const *)path;
         cli_catch_signals();
+        cli_set_has_database(o.database != NULL);
         store_set_interrupt(&cli_signal);
         sandbox_self_test();
         begin_display(&d, &a);

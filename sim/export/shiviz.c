@@ -231,6 +231,7 @@ const exporter export_shiviz = {
     .name = "shiviz",
     .extension = ".shiviz",
     .title = "for ShiViz: a log with vector clocks, at most 5,000 events",
+    .has_large_records = true, /* each event has a clock with an entry for each node */
     .begin = begin,
     .on_record = on_record,
     .end = end,

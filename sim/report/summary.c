@@ -66,20 +66,24 @@ static void append_imprecise(const sweep *s, const analysis *a, const sweep_opti
     const double wanted = o->precision_ppm / 1e6;
     const analysis_metric *worst = NULL;
     guint worst_cell = 0;
-    double width = wanted * 1.000001;
+    const double limit = wanted * 1.000001;
+    double width = limit;
     bool is_zero = false;
     if (o->precision_ppm == 0 || was_stopped(s)) {
         return;
     }
     append_unmeasured(a, o, text);
-    for (guint i = 0; i < a->metrics->len; i++) {
-        const analysis_metric *m = a->metrics->pdata[i];
-        for (guint cell = 0; cell < a->cells->len; cell++) {
+    guint imprecise = 0;
+    for (guint cell = 0; cell < a->cells->len; cell++) {
+        bool misses = false;
+        for (guint i = 0; i < a->metrics->len; i++) {
+            const analysis_metric *m = a->metrics->pdata[i];
             if (!analysis_has_values(&m->cells[cell]) ||
                 !g_strv_contains(sweep_precise_metrics(o), m->kind->name)) {
                 continue;
             }
             estimate e = analysis_mean(&m->cells[cell]);
+            misses |= e.value == 0 || estimate_precision(e) > limit;
             if (e.value == 0 ? worst == NULL : estimate_precision(e) > width) {
                 worst = m;
                 worst_cell = cell;
@@ -87,11 +91,15 @@ static void append_imprecise(const sweep *s, const analysis *a, const sweep_opti
                 width = is_zero ? width : estimate_precision(e);
             }
         }
+        imprecise += misses;
     }
     if (worst) {
         const analysis_cell *c = a->cells->pdata[worst_cell];
-        g_string_append_printf(text, "\nprecision of %g %% not reached: %s ", wanted * 100,
-                               worst->kind->title);
+        g_string_append_printf(text, "\nprecision of %g %% not reached", wanted * 100);
+        if (imprecise > 1) {
+            g_string_append_printf(text, " in %u of %u cells; the worst", imprecise, a->cells->len);
+        }
+        g_string_append_printf(text, ": %s ", worst->kind->title);
         if (is_zero || !isfinite(width)) {
             g_string_append(text, is_zero ? "is still 0" : "unknown");
         } else if (estimate_half_width(analysis_mean(&worst->cells[worst_cell])) == 0) {

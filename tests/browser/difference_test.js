@@ -83,6 +83,11 @@ async function restsAreNotEqual(browser, name) {
         on_boot = function(me) me:broadcast("M", { value = ${value} }) end } {} }`));
     const head = await textOf(pair(...values), '#verdict');
     claim(head.includes('value=1 against value=2'), `${name}: the head shows a difference at the end of a body`, head);
+    const ends = [1, 2].map((last) => runOf(`end${last}`, `return scenario { nodes = 2, duration = "1s", run = algorithm { name = "a",
+        messages = { M = { all = list(300, 0) } }, on_message = { M = function() end }, on_boot = function(me)
+        local all = {} for i = 1, 300 do all[i] = i < 300 and 7 or ${last} end me:send(1, "M", { all = all }) end } {} }`));
+    const panel = await textOf(pair(...ends), '.differences', { hash: '#e=2' });
+    claim(panel.includes('the end of a long list is not compared'), `${name}: nor are records that differ at the end of a list`, panel);
     const list = runOf('list', `local a = algorithm { name = "a", state = { all = list(500, 0) },
         on_boot = function(me) for i = 1, 500 do me.all:add(7) end end } return scenario { nodes = 1, run = a {}, duration = "1s" }`);
     const state = await textOf(list.html, 'table.state', { hash: '#e=1' });
