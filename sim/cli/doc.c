@@ -143,8 +143,9 @@ static void append_conditions(GString *text, const dasim_algorithm *a)
          "    holder again. Clients that take turns, or request at fixed times, can have other "
          "costs."},
         {DASIM_MEMORY, "isolated", NULL,
-         "  Requester, owner and manager (if there is one) are different nodes. No other node has\n"
-         "    a copy; with \"if all read\", all others have one."},
+         "  For a fault, requester, owner and manager (if there is one) are different nodes. No\n"
+         "    other node has a copy; with \"if all read\", all others have one. For other costs,\n"
+         "    all nodes access the memory, a manager too."},
         {NULL, "saturated", "if saturated",
          "saturated: all clients have started, and each requests again immediately after its "
          "release"},

@@ -732,6 +732,11 @@ int64_t breaches_led_at(const breaches *b, uint32_t node)
     return at;
 }
 
+uint32_t breaches_leaders(const breaches *b)
+{
+    return (uint32_t)map_count(&b->led_at);
+}
+
 const GArray *breaches_timeouts(const breaches *b, uint32_t component)
 {
     return b->components[component].has_timeouts ? b->components[component].timeouts : NULL;

@@ -101,6 +101,8 @@ bool breaches_has_indicated(const breaches *b, uint32_t component, uint32_t op);
  * timers and its LEADER indications show that; 0: never. Only for an election that is a part of
  * another service, such as a log. */
 int64_t breaches_led_at(const breaches *b, uint32_t node);
+/* The number of nodes that have had this role in the whole run. */
+uint32_t breaches_leaders(const breaches *b);
 
 typedef enum timing_kind {
     TIMING_PAUSE,

@@ -154,8 +154,10 @@ static void put_rare_heartbeat(page *p, const scenario *s, const run_result *r, 
 {
     const component_config *c = &s->world.stack[component];
     int64_t timeout = duration_named(c, "timeout"), heartbeat = duration_named(c, "heartbeat");
-    if (timeout == 0 || r->metrics == NULL || r->metrics->leaders <= 1 ||
-        component != world_component(r->world, DASIM_ELECTION)) {
+    /* The metrics end with the work of the clients. */
+    const bool has_several = (r->metrics && r->metrics->leaders > 1) ||
+                             (r->breaches && breaches_leaders(r->breaches) > 1);
+    if (timeout == 0 || !has_several || component != world_component(r->world, DASIM_ELECTION)) {
         return;
     }
     if (timeout <= heartbeat) {

@@ -389,3 +389,10 @@ Test (explain_elections, the_conditions_of_a_service_include_those_of_its_log) {
     expect_words(ON_RAFT("{ 0 }", "at('200ms', crash(1), crash(2))"), "replicated` and `dasim",
                  true);
 }
+
+Test (explain_elections, a_rare_heartbeat_is_named_if_leaders_change_after_the_clients) {
+    expect_words(
+        "return scenario { nodes = 3, run = memory.replicated { log = log.raft { "
+        "heartbeat = '1s' } }, workload = memory_clients { think = '5ms', accesses = 10 } }",
+        "check the timeout", true);
+}
