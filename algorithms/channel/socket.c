@@ -59,7 +59,7 @@ static size_t state_size(const dasim_config *config)
     size_t per_process =
         sizeof(wait) + sizeof(uint32_t) + (size_t)p[DESCRIPTORS] * sizeof(uint16_t);
     return sizeof(state) + socket_regions_size(p) + (size_t)p[PROCESSES] * per_process +
-           config->nodes * sizeof(uint32_t);
+           config->nodes * 2 * sizeof(uint32_t);
 }
 
 /* ---- sockets and their ring buffers */
@@ -607,7 +607,7 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
 {
     (void)from, (void)size;
     const dasim_call *c = arg;
-    frame f;
+    frame f = {.kind = PACKET};
     if (op == DASIM_INPUT) {
         __builtin_memcpy(&f, c + 1, sizeof f);
         on_frame(self, c->process, &f, (const uint8_t *)(c + 1) + sizeof f, c->size - sizeof f);
@@ -621,6 +621,9 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
             s->node == c->process) {
             stream_end_session(self, s, (uint32_t)-c->value);
         }
+    }
+    if (op == DASIM_CLOSE || f.kind < PACKET) {
+        streams_hear(self, c->process);
     }
     settle(self);
 }

@@ -55,7 +55,8 @@ typedef struct socket {
     uint32_t error;             /* the error that the next call returns */
     uint32_t first, used;       /* start and length of the ring buffer, in bytes */
     uint32_t packets;           /* number of datagrams in the ring buffer */
-    uint16_t has_reported_end;  /* an INPUT has found the final end of the stream */
+    bool has_reported_end;      /* an INPUT has found the final end of the stream */
+    bool is_held_back;          /* CONNECTING: it has not sent OPEN yet, see socket_is_silent() */
     bool keeps_port;            /* BIND has named its port, which stays in use after a connection */
     bool is_disconnecting;      /* SHUTDOWN came while it was `fresh` and CLOSED: no more CONNECT */
     uint32_t rank;              /* of the sockets of a port, the one bound last has the highest */
@@ -167,10 +168,18 @@ static inline uint32_t *socket_allowed(dasim_node *self, uint32_t node)
     return socket_order(self) + self->params[PROCESSES] + node;
 }
 
+/* 1: an attempt to connect to the node was given up, and no frame of a stream has come from it since
+ * then. The transport would still deliver the OPEN of each further attempt, however late, so these
+ * wait for such a frame. TCP simply stops repeating its request. */
+static inline uint32_t *socket_is_silent(dasim_node *self, uint32_t node)
+{
+    return socket_allowed(self, self->nodes) + node;
+}
+
 /* For each descriptor of the process, from FIRST_DESCRIPTOR on: the index of its socket + 1. */
 static inline uint16_t *socket_files(dasim_node *self, uint32_t process)
 {
-    uint16_t *all = (uint16_t *)(void *)socket_allowed(self, self->nodes);
+    uint16_t *all = (uint16_t *)(void *)socket_is_silent(self, self->nodes);
     return all + process * self->params[DESCRIPTORS];
 }
 
@@ -235,6 +244,9 @@ void stream_lose(socket *s, uint32_t error);
 /* The transport has lost frames to or from the node of the stream. If that node has begun a new
  * session, for example after a crash, a request for a connection is repeated, as in TCP. */
 void stream_end_session(dasim_node *self, socket *s, uint32_t error);
+/* A frame of a stream has come from the node, or its session has ended: sends the requests for
+ * connections that were held back. */
+void streams_hear(dasim_node *self, uint32_t node);
 /* Returns the oldest connection of a listener that is complete (or not), and the number of
  * these. */
 socket *stream_pending(dasim_node *self, const socket *l, bool complete, uint32_t *count);

@@ -48,10 +48,31 @@ void stream_lose(socket *s, uint32_t error)
 void stream_end_session(dasim_node *self, socket *s, uint32_t error)
 {
     if (s->phase == CONNECTING && error == DASIM_ECONNRESET) {
+        s->is_held_back = false;
         send_frame(self, s, OPEN, s->advertised);
     } else {
         stream_lose(s, error);
     }
+}
+
+/* No listener has the port 0, so the node answers with a RESET, which is for no socket. */
+static void ask_for_answer(dasim_node *self, uint32_t node)
+{
+    if (*socket_allowed(self, node) > 0) {
+        frame_send(self, node, &(frame){.kind = OPEN}, NULL, 0);
+    }
+}
+
+void streams_hear(dasim_node *self, uint32_t node)
+{
+    for (uint32_t i = 0; *socket_is_silent(self, node) && i < self->params[SOCKETS]; i++) {
+        socket *s = &socket_state(self)->sockets[i];
+        if (s->phase == CONNECTING && s->is_held_back && s->node == node) {
+            s->is_held_back = false;
+            send_frame(self, s, OPEN, s->advertised);
+        }
+    }
+    *socket_is_silent(self, node) = 0;
 }
 
 socket *stream_pending(dasim_node *self, const socket *l, bool complete, uint32_t *count)
@@ -280,7 +301,12 @@ static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
         s->error = 0;
         /* If the timer already runs for another stream, its next period is not a whole one. */
         s->probed = socket_state(self)->is_probing ? -self->params[PROBE_EVERY] : 0;
-        send_frame(self, s, OPEN, s->advertised);
+        s->is_held_back = *socket_is_silent(self, s->node);
+        if (s->is_held_back) {
+            ask_for_answer(self, s->node);
+        } else {
+            send_frame(self, s, OPEN, s->advertised);
+        }
     }
     if (!s->fresh && !w->is_stored) {
         return s->is_disconnecting ? -DASIM_EINVAL : -DASIM_EISCONN;
@@ -377,10 +403,20 @@ static void stop_listening(dasim_node *self, const socket *l)
     }
 }
 
+/* Takes the request for a connection back. Without probes, no later request may wait for an answer:
+ * a crash can lose it. */
+static void withdraw(dasim_node *self, const socket *s)
+{
+    if (!s->is_held_back) {
+        send_frame(self, s, RESET, 0);
+        *socket_is_silent(self, s->node) = s->node != self->id && self->params[PROBE_EVERY] > 0;
+    }
+}
+
 /* The socket gets another ID: an OPENED that is in flight must not fit to its next attempt. */
 static void give_up_connecting(dasim_node *self, socket *s, uint32_t error)
 {
-    send_frame(self, s, RESET, 0);
+    withdraw(self, s);
     stream_lose(s, error);
     s->id = ++socket_state(self)->ids;
 }
@@ -431,6 +467,9 @@ void socket_close(dasim_node *self, socket *s)
     }
     if (s->phase == LISTENING) {
         stop_listening(self, s);
+    }
+    if (s->phase == CONNECTING) {
+        withdraw(self, s);
     }
     if (s->type == DASIM_SOCKET_DATAGRAM) {
         port_leave(self, s);
@@ -596,6 +635,8 @@ void streams_probe(dasim_node *self)
         s->probed += s->phase == CONNECTING ? self->params[PROBE_EVERY] : 0;
         if (s->phase == CONNECTING && s->probed >= self->params[CONNECT_TIMEOUT]) {
             give_up_connecting(self, s, DASIM_ETIMEDOUT);
+        } else if (s->phase == CONNECTING && s->is_held_back) {
+            ask_for_answer(self, s->node);
         } else if (is_stalled(self, s) && s->node != self->id && *socket_allowed(self, s->node)) {
             send_frame(self, s, WINDOW, s->advertised);
         }
