@@ -21,6 +21,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -246,7 +247,7 @@ static FILE *open_special(const char *name)
         g_usleep(10000);
     }
     if (fd >= 0) {
-        fcntl(fd, F_SETFL, O_WRONLY);
+        ioctl(fd, FIONBIO, &(int){0}); /* a confined process has no F_SETFL */
     }
     return fd >= 0 ? pipes_open(fd) : NULL;
 }

@@ -93,7 +93,11 @@ static const rule rules[] = {
     {SYS_fstat},
     {SYS_newfstatat, .condition = A_BIT_OF, .argument = 3, .low = AT_EMPTY_PATH}, /* as fstat() */
     {SYS_dup},
-    {SYS_fcntl, .condition = IN_RANGE, .argument = 1, .high = F_SETLKW}, /* not F_SETOWN: signals */
+    /* Not F_SETOWN or F_SETFL: with O_ASYNC, a terminal sends signals to other processes, and
+     * without O_APPEND, a process can overwrite a log. */
+    {SYS_fcntl, .condition = IN_RANGE, .argument = 1, .high = F_GETFL},
+    {SYS_fcntl, .condition = IN_RANGE, .argument = 1, .low = F_GETLK, .high = F_SETLKW},
+    {SYS_ioctl, WRITES, IN_RANGE, 1, FIONBIO, FIONBIO},
     {SYS_ioctl, .condition = IN_RANGE, .argument = 1, .low = TCGETS, .high = TCGETS},
     {SYS_ioctl, .condition = IN_RANGE, .argument = 1, .low = TIOCGWINSZ, .high = TIOCGWINSZ},
     {SYS_ioctl, .condition = IN_RANGE, .argument = 1, .low = TCGETS_2, .high = TCGETS_2},

@@ -131,6 +131,10 @@ static int limit_itself(void)
 {
     return setrlimit(RLIMIT_CORE, &(struct rlimit){0}) == 0 ? 0 : errno;
 }
+static int change_flags(void)
+{
+    return fcntl(STDERR_FILENO, F_SETFL, fcntl(STDERR_FILENO, F_GETFL)) == 0 ? 0 : errno;
+}
 static int change_mode(void)
 {
     return fchmod(open(in(allowed, "f"), O_RDONLY), 0777) == 0 ? 0 : errno;
@@ -180,6 +184,7 @@ Test (confine, a_process_can_use_only_what_it_needs, .init = make_folders, .fini
         {"nor can truncate()", &writes, empty_by_name, ENOSYS},
         {"the mode of a file stays", &writes, change_mode, ENOSYS},
         {"... and its owner", &writes, change_owner, ENOSYS},
+        {"... and the flags of a standard stream", &writes, change_flags, ENOSYS},
         {"a process can limit itself", &reads, limit_itself, 0},
         {"... but no other process", &reads, limit_parent, ENOSYS},
         {"... with limits at any address", &nothing, limit_parent_from_round_address, ENOSYS},
