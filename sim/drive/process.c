@@ -414,8 +414,7 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
             if (next.size > 0) { /* no other record need show this time and this process */
                 world_note(w, process_node(self, s, id), id, next.text, next.size);
             }
-            const process *p = &s->processes[id];
-            s->fails_after_stop = (p->is_idle || p->holds > 0) && misses_steps(self, w);
+            s->fails_after_stop = misses_steps(self, w);
             /* The run ends here. Records of its end would show effects before their cause. */
             s->processes[id].since = world_now(w);
             process_change(s, &s->processes[id], PHASE_OVER, s->processes[id].holds);
@@ -441,11 +440,13 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
 }
 
 /* A stopped process could have ended this wait in time, so the end of the workload would be the
- * cause of the timeout. Such a timeout lies beyond the end of the run. */
+ * cause of the timeout. Such a timeout lies beyond the end of the run. But a holder goes on, so that
+ * it can release its resources. */
 static bool postpones_timeout(const processes *self, const world *w, uint32_t id)
 {
     const process *p = &process_state_of(self, w)->processes[id];
-    return needs_process(p) && p->until > p->since && misses_steps(self, w) &&
+    return p->holds == 0 && p->until > p->since && misses_steps(self, w) &&
+           (needs_process(p) || (p->kind == OPERATION_LOCK && has_waiting_holder(self, w))) &&
            !process_repeats(self, w, id);
 }
 

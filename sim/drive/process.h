@@ -214,7 +214,9 @@ typedef struct process_status {
     uint32_t index;      /* on its node, as in the calls */
     uint32_t parent;     /* NOBODY: none */
     int64_t since;
-    uint64_t record; /* the last one before it began to wait; ENDED: the cause of its end */
+    int64_t answered_at; /* the last time that it received something for which it had waited */
+    uint64_t steps;      /* that it has made */
+    uint64_t record;     /* the last one before it began to wait; ENDED: the cause of its end */
 } process_status;
 
 /* A process repeats the same steps until another one changes something; see PROCESS_REPEATS. */

@@ -115,17 +115,17 @@ static void end_by_scenario(execution *x, const GError *error)
     bool is_limit = g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_LIMIT);
     bool is_assertion = g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_ASSERTION);
     const session *s = x->session;
-    if (is_assertion && s->processes && processes_fail_after_stop(s->processes, s->world)) {
-        execution_end_early(
-            x, RUN_LIMIT,
-            g_strdup_printf("the end of the workload has stopped processes, and this can be why an "
-                            "assertion failed after it: %s; set a longer `duration`",
-                            error->message));
-    } else if (is_assertion) {
-        execution_end_early(x, RUN_CHECK, g_strconcat(RUN_PROCESS_ASSERTION, error->message, NULL));
-    } else {
-        execution_end_early(x, is_limit ? RUN_LIMIT : RUN_CALLBACK, g_strdup(error->message));
-    }
+    bool follows_stop = s->processes && processes_fail_after_stop(s->processes, s->world);
+    const char *doubt = follows_stop && !is_limit
+                            ? "; but the end of the workload had stopped other processes, which "
+                              "can be the cause: set a longer `duration`"
+                            : "";
+    execution_end_early(x,
+                        is_limit || (is_assertion && follows_stop) ? RUN_LIMIT
+                        : is_assertion                             ? RUN_CHECK
+                                                                   : RUN_CALLBACK,
+                        g_strconcat(is_assertion ? RUN_PROCESS_ASSERTION : "", error->message,
+                                    doubt, NULL));
 }
 
 /* After WORLD_STOPPED: was it a failure, and not only the end of the workload? A failure ends the

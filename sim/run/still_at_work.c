@@ -366,6 +366,40 @@ static char *stopped_words(const session *s, uint32_t process, const char *more)
                            scenario_process_name(s->scenario, process), more);
 }
 
+/* Does the process wait for a service, or poll while it holds a resource? Then the records do not
+ * show whether it needs a step of another process. */
+static bool can_need_any_step(const session *s, uint32_t process, process_status *status)
+{
+    return process_status_of(s->processes, s->world, process, status) &&
+           ((status->step == PROCESS_WAITS &&
+             (status->awaits == AWAITS_REPLY || status->awaits == AWAITS_INDICATION)) ||
+            (status->step == PROCESS_REPEATS &&
+             process_holds_and_waits(s->processes, s->world, process)));
+}
+
+/* A stopped process that can end such a wait; NOBODY: there is none. It probably cannot if the wait
+ * has lasted for most of the run, and the process has had answers in this time, and
+ * is past its first round. */
+static uint32_t stopped_before_its_turn(const execution *x)
+{
+    enum { STEPS_OF_ROUND = 10 };
+    const session *s = x->session;
+    process_status status;
+    int64_t last_wait = -1;
+    for (uint32_t i = 0; i < session_process_count(s); i++) {
+        last_wait = can_need_any_step(s, i, &status) ? MAX(last_wait, status.since) : last_wait;
+    }
+    for (uint32_t i = 0; last_wait >= 0 && i < session_process_count(s); i++) {
+        if (process_status_of(s->processes, s->world, i, &status) && status.is_before_call &&
+            status.step == PROCESS_CONTINUES &&
+            (last_wait > x->result->stopped_at / 2 || status.answered_at <= last_wait ||
+             status.steps <= STEPS_OF_ROUND)) {
+            return i;
+        }
+    }
+    return NOBODY;
+}
+
 /* The `duration` has ended the work of processes that could go on. Such a process could still
  * release a resource, or let a holder do so. Unless it is meant to go on, a property of the whole
  * run can need the rest of its work, too, and so can a holder that polls a variable of Lua. */
@@ -392,7 +426,8 @@ static char *why_process_can_matter(const execution *x)
                                  is_needed ? "" : ", or call p:serve() if it is meant to go on");
         }
     }
-    return NULL;
+    const uint32_t stopped = stopped_before_its_turn(x);
+    return stopped == NOBODY ? NULL : stopped_words(s, stopped, "");
 }
 
 /* A fault that the stop has left out can end an outage. To be freed; NULL: there is none. */

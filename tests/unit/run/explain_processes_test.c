@@ -418,11 +418,61 @@ Test (explain_processes, the_end_of_the_workload_causes_no_timeout) {
         expect_words(scenarios[i], "not ended: A (line 1) in p:wait(", true);
         expect_words(scenarios[i], "assertion", false);
     }
-    expect_words(BEHIND_STOPPED("assert(p:wait(s, { timeout = '1200ms' }))"),
-                 "an assertion failed:", true);
+    expect_words(BEHIND_STOPPED("assert(p:wait(s, { timeout = '1200ms' }))"), "assert() has failed",
+                 true);
 }
 
-Test (explain_processes, an_assertion_after_the_stop_of_another_process_is_inconclusive) {
-    expect_words(BEHIND_STOPPED("p:sleep('3s') assert(posted)"), "has stopped processes", true);
-    expect_words(BEHIND_STOPPED("p:sleep('1200ms') assert(posted)"), "an assertion failed:", true);
+Test (explain_processes, a_failure_after_the_stop_of_another_process_names_this_stop) {
+    const char *words = "had stopped other processes";
+    expect_words(BEHIND_STOPPED("p:sleep('3s') assert(posted)"), words, true);
+    expect_words(BEHIND_STOPPED("p:sleep('3s') error('not posted')"), words, true);
+    expect_words(BEHIND_STOPPED("p:sleep('1200ms') assert(posted)"), words, false);
+}
+
+/* A service that lets one process in at a time. With `forgets`, it never answers node 2. */
+#define AT_GATE(duration, forgets)                                                                 \
+    "local gate = algorithm { name = 'gate', provides = 'gate', requests = { TAKE = {}, GIVE = "   \
+    "{} "                                                                                          \
+    "}, indications = { TAKEN = {}, GIVEN = {} }, answers = { TAKE = 'TAKEN', GIVE = 'GIVEN' }, "  \
+    "messages = { ASK = 'a', GRANT = 'g', FREE = 'f' }, state = { queue = list(4, 0) }, "          \
+    "on_request = { TAKE = function(me) me:send(0, 'ASK') end, GIVE = function(me) me:send(0, "    \
+    "'FREE') me:indicate('GIVEN') end }, on_message = { GRANT = function(me) "                     \
+    "me:indicate('TAKEN') end, ASK = function(me, m) if " forgets " and m.from == 2 then return "  \
+    "end me.queue:add(m.from) if #me.queue == 1 then me:send(m.from, 'GRANT') end end, FREE = "    \
+    "function(me) me.queue:remove(1) if #me.queue > 0 then me:send(me.queue[1], 'GRANT') end end " \
+    "} } local function client(p) p:serve() while true do p:ask('TAKE') p:sleep('5ms') "           \
+    "p:ask('GIVE') end end return scenario { nodes = 3, run = gate {}, duration = '" duration      \
+    "', processes = { process(1, client), process(2, client) }, expect = { "                       \
+    "every_request_answered = 'holds' } }"
+
+Test (explain_processes, a_stopped_process_can_be_the_one_that_frees_a_service) {
+    expect_words(AT_GATE("47ms", "false"), "every_request_answered inconclusive", true);
+    expect_words(AT_GATE("3ms", "false"), "every_request_answered inconclusive", true);
+    expect_words(AT_GATE("47ms", "true"), "every_request_answered violated", true);
+}
+
+Test (explain_processes, a_holder_that_polls_can_need_a_stopped_server) {
+    expect_words(
+        "local go return scenario { nodes = 3, resources = 2, duration = '12ms', run = "
+        "mutex.coordinator {}, processes = { process(1, function(p) p:lock(0) while not go "
+        "do p:sleep('1ms') end p:unlock(0) end), process(2, function(p) p:sleep('2ms') "
+        "p:lock(0) p:unlock(0) end), process(0, function(p) p:serve() p:sleep('30ms') "
+        "p:lock(1) go = true p:unlock(1) end) } }",
+        "every_request_granted inconclusive", true);
+}
+
+#define CONNECTS(keys, server, tries)                                                              \
+    "return scenario { nodes = 2, " keys " run = channel.socket { transport = "                    \
+    "transport.sliding_window {} }, processes = { process(0, function(p) p:sleep('1ms') for i = "  \
+    "1, " tries                                                                                    \
+    " do local s = p:socket('internet', 'stream') local ok, why = p:connect(s, 1, 80, "            \
+    "{ timeout = '100ms' }) assert(ok or why == 'ETIMEDOUT', why) p:close(s) end end), "           \
+    "process(1, function(p) local l, n = p:socket('internet', 'stream'), 0 p:bind(l, 80) "         \
+    "p:listen(l, 1) " server " while p:accept(l, { timeout = '60s' }) do n = n + 1 end "           \
+    "p:note('accepted ' .. n .. '.') end) } }"
+
+Test (explain_processes, a_socket_that_is_closed_takes_its_attempt_to_connect_back) {
+    expect_words(CONNECTS("", "p:sleep('100s')", "40"), "accepted 2.", true); /* as in Linux */
+    expect_words(CONNECTS("faults = { at(0, partition({ 0 }, { lasts = '20s' })) },", "", "190"),
+                 "accepted 1.", true);
 }
