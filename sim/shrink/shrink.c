@@ -745,8 +745,7 @@ static bool works_with_less_work(search *s)
     } else if (c.clients && c.clients->len > 1) {
         g_array_set_size(c.clients, c.clients->len - 1);
     }
-    bool works = has_less_work(&c, &s->best) && works_as(s, candidate_text(&c), c.seed) &&
-                 s->trial.error == NULL;
+    bool works = has_less_work(&c, &s->best) && works_as(s, candidate_text(&c), c.seed);
     candidate_clear(&c);
     return works;
 }

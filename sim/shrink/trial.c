@@ -435,7 +435,8 @@ typedef enum draft_outcome {
     DRAFT_UNKNOWN,
     DRAFT_FAILS,
     DRAFT_WORKS,
-    DRAFT_HANGS, /* it does not have the failure, but a process waits for ever */
+    DRAFT_HANGS,     /* it does not have the failure, but a process waits for ever */
+    DRAFT_HAS_ERROR, /* the same, but a function of the scenario fails */
     DRAFT_HAS_NEW_REASON
 } draft_outcome;
 
@@ -505,7 +506,9 @@ static draft_outcome outcome_of(trial *t, const run_result *result)
     if (has_failure(t, result, &v)) {
         return take_unless_new(t, result, v);
     }
-    return has_hang(result) ? DRAFT_HANGS : DRAFT_WORKS;
+    return result->status == RUN_CALLBACK ? DRAFT_HAS_ERROR
+           : has_hang(result)             ? DRAFT_HANGS
+                                          : DRAFT_WORKS;
 }
 
 /* Most drafts work, and a short run is enough to refuse them. */
@@ -518,7 +521,8 @@ static bool needs_longer_run(const trial *t, const run_result *result)
 
 static bool counts_as_failure(const trial *t, draft_outcome outcome)
 {
-    return outcome == DRAFT_FAILS || (outcome == DRAFT_HAS_NEW_REASON && t->any_reason);
+    return outcome == DRAFT_FAILS ||
+           (t->any_reason && (outcome == DRAFT_HAS_NEW_REASON || outcome == DRAFT_HAS_ERROR));
 }
 
 /* As in a search, the error of a handler in Lua is a failure without a line. Its text lacks the

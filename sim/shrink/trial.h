@@ -42,15 +42,15 @@ typedef struct trial {
     bool is_own;           /* the scenario has made the check: with a property() or an assertion */
     bool same_words;       /* drafts must fail with the same first sentence of the reason */
     bool any_text;         /* the caller compares the text of a failed module, in `found` */
-    bool any_reason;       /* drafts can break further assumptions, or lack a request */
-    bool is_replay;        /* drafts are meant to repeat the first run up to its failure */
-    bool has_error;        /* a function of the scenario fails in the first run, too */
-    bool has_race;         /* the first run has a data race that must stay */
-    bool has_requests;     /* it does not fail for lack of a request */
-    bool is_safety;        /* the property is one of dasim, and not one of liveness */
-    bool needs_all_work;   /* with fewer requests, a right algorithm may have the failure, too */
-    bool needs_majority;   /* a right algorithm may have the failure, too, if no majority is left */
-    uint32_t kept;         /* assumptions that it has not broken: DASIM_FIFO, DASIM_TIMELY, ... */
+    bool any_reason;     /* drafts can break further assumptions, lack a request or have an error */
+    bool is_replay;      /* drafts are meant to repeat the first run up to its failure */
+    bool has_error;      /* a function of the scenario fails in the first run, too */
+    bool has_race;       /* the first run has a data race that must stay */
+    bool has_requests;   /* it does not fail for lack of a request */
+    bool is_safety;      /* the property is one of dasim, and not one of liveness */
+    bool needs_all_work; /* with fewer requests, a right algorithm may have the failure, too */
+    bool needs_majority; /* a right algorithm may have the failure, too, if no majority is left */
+    uint32_t kept;       /* assumptions that it has not broken: DASIM_FIFO, DASIM_TIMELY, ... */
     int64_t usual_latency; /* the median of its `links`, ns */
     loss_kind loss;        /* the worst one between nodes that work */
     bool must_end;         /* no limit has ended the first run */
