@@ -328,6 +328,8 @@ const action *faults_link_action(const faults *f);
 
 /* Has any of the faults happened that dasim has drawn for --chaos? */
 bool faults_any_drawn_done(const faults *f, const world *w);
+/* The line of a set_links() that has replaced a key of such a fault for good; 0: there is none. */
+int faults_line_replacing_drawn(const faults *f, const world *w, link_key_id *key);
 
 /* A fault or a message rule of the scenario that did not happen. */
 typedef struct missed_fault {

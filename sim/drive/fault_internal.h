@@ -279,6 +279,9 @@ void fault_request(const faults *f, world *w, uint32_t node, const client_reques
  * faults_act() one that stands for its line. */
 uint32_t fault_index_of(const faults *f, const world *w, const fault_progress *p);
 fault_progress *fault_progress_at(const faults *f, const world *w, uint32_t index);
+uint32_t fault_progress_count(const faults *f);
+/* The fault with such an index; NULL: it is a message rule. */
+const fault *fault_at(const faults *f, uint32_t i);
 int fault_line_at(const faults *f, uint32_t index); /* not of a message rule */
 /* At the alarm of a request. `index`: in `requests`. */
 void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index);

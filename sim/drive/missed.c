@@ -171,9 +171,39 @@ bool faults_any_drawn_done(const faults *f, const world *w)
     return found;
 }
 
+/* chaos.c keeps what the scenario sets at time 0 as a lower bound. */
+static bool replaces(const fault *own, const fault *drawn)
+{
+    const bool is_in_time =
+        own->trigger != TRIGGER_AT || drawn->action.lasts == 0 || own->at < drawn->action.lasts;
+    return own->action.kind == ACTION_QUALITY && own->action.lasts == 0 && is_in_time &&
+           (own->action.quality_mask & drawn->action.quality_mask) != 0;
+}
+
+int faults_line_replacing_drawn(const faults *f, const world *w, link_key_id *key)
+{
+    for (uint32_t i = 0; i < f->config.fault_count; i++) {
+        const fault *drawn = &f->config.faults[i];
+        if (drawn->line != 0 || drawn->action.kind != ACTION_QUALITY) {
+            continue;
+        }
+        *key = (link_key_id)__builtin_ctz(drawn->action.quality_mask);
+        for (uint32_t k = 0; k < fault_progress_count(f); k++) {
+            const fault *own = fault_at(f, k);
+            const bool is_at_start =
+                k < f->config.fault_count && own->trigger == TRIGGER_AT && own->at == 0;
+            if (own && own->line > 0 && !is_at_start && replaces(own, drawn) &&
+                fault_progress_at(f, w, k)->effect == EFFECT_DONE) {
+                return own->line;
+            }
+        }
+    }
+    return 0;
+}
+
 GArray *faults_lines_done(const faults *f, const world *w, const GArray *except)
 {
-    const uint32_t count = f->config.fault_count + f->config.rule_count + f->action_lines->len;
+    const uint32_t count = fault_progress_count(f);
     GArray *lines = g_array_new(FALSE, FALSE, sizeof(int));
     map *counts = map_new();
     for (guint i = 0; except && i < except->len; i++) {

@@ -12,13 +12,12 @@ void fault_note_end(fault_progress *p, planned_end end)
     }
 }
 
-static uint32_t progress_count(const faults *f)
+uint32_t fault_progress_count(const faults *f)
 {
     return f->config.fault_count + f->config.rule_count + f->action_lines->len;
 }
 
-/* `i` is as for fault_progress_at(). NULL: it is a message rule. */
-static const fault *fault_at(const faults *f, uint32_t i)
+const fault *fault_at(const faults *f, uint32_t i)
 {
     const uint32_t planned = f->config.fault_count + f->config.rule_count;
     if (i >= planned) {
@@ -35,7 +34,7 @@ static bool awaits_end(const faults *f, uint32_t i)
 
 void fault_forget_replaced_ends(faults *f)
 {
-    for (uint32_t i = 0; i < progress_count(f); i++) {
+    for (uint32_t i = 0; i < fault_progress_count(f); i++) {
         if (!awaits_end(f, i)) {
             fault_progress_at(f, f->world, i)->end.at = 0;
         }
@@ -97,7 +96,7 @@ static bool has_helped(const faults *f, const action *a, const GArray *rules)
 void fault_note_shortened_help(faults *f, const GArray *rules)
 {
     const int64_t now = world_now(f->world);
-    for (uint32_t i = 0; i < progress_count(f) && f->late_repair.line == 0; i++) {
+    for (uint32_t i = 0; i < fault_progress_count(f) && f->late_repair.line == 0; i++) {
         if (fault_progress_at(f, f->world, i)->end.at > now &&
             has_helped(f, &fault_at(f, i)->action, rules)) {
             const fault *t = fault_at(f, i);
@@ -110,7 +109,7 @@ GArray *faults_shortened(const faults *f, int64_t at)
 {
     GArray *all = g_array_new(FALSE, FALSE, sizeof(shortened_fault));
     map *lines = map_new();
-    for (uint32_t i = 0; i < progress_count(f); i++) {
+    for (uint32_t i = 0; i < fault_progress_count(f); i++) {
         shortened_fault found;
         if (!is_shortened(f, i, at, &found)) {
             continue;

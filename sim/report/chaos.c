@@ -40,29 +40,29 @@ static void append_failed(const analysis *a, const char *separator, GString *out
     g_string_append_c(out, '\n');
 }
 
-/* Without this line, these runs would seem to have survived the faults that were allowed. */
-static bool append_faultless(store *s, const analysis *a, GString *out, GError **error)
+/* Without such a line, the runs that have the remark `kind` would seem to have survived the faults
+ * that were allowed. */
+static bool append_untested(store *s, const analysis *a, const char *kind, const char *words,
+                            GString *out, GError **error)
 {
-    uint64_t faultless = 0, all = 0;
+    uint64_t untested = 0, all = 0;
     GString *count = g_string_new(NULL);
+    char *query = g_strdup_printf(
+        "SELECT count(*) FROM runs WHERE cell = ?1 AND instr(remarks, '\"kind\":\"%s\"')", kind);
     bool fine = true;
     for (guint i = 0; fine && i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];
         if (analysis_chaos(c)) {
-            fine = report_append_cell_query(s,
-                                            "SELECT count(*) FROM runs WHERE cell = ?1 AND "
-                                            "instr(remarks, '\"kind\":\"no_chaos\"')",
-                                            c->id, g_string_truncate(count, 0), error);
-            faultless += g_ascii_strtoull(count->str, NULL, 10);
+            fine = report_append_cell_query(s, query, c->id, g_string_truncate(count, 0), error);
+            untested += g_ascii_strtoull(count->str, NULL, 10);
             all += c->seeds->len;
         }
     }
+    g_free(query);
     g_string_free(count, TRUE);
-    if (faultless > 0) {
-        g_string_append_printf(out,
-                               "\nIn %" PRIu64 " of %" PRIu64 " run%s, no fault of --chaos "
-                               "happened, so the verdicts say nothing about such faults.\n",
-                               faultless, all, plural_s(all));
+    if (untested > 0) {
+        g_string_append_printf(out, "\nIn %" PRIu64 " of %" PRIu64 " run%s, %s.\n", untested, all,
+                               plural_s(all), words);
     }
     return fine;
 }
@@ -96,7 +96,13 @@ bool report_append_chaos(store *s, const analysis *a, text_table_style style, GS
     bool fine = report_append_query(s, a, &kinds, style, out, error);
     if (fine && out->len > begin) {
         fine = report_append_part(s, a, "\n", append_hits, style, out, error) &&
-               append_faultless(s, a, out, error);
+               append_untested(
+                   s, a, "no_chaos",
+                   "no fault of --chaos happened, so the verdicts say nothing about such faults",
+                   out, error) &&
+               append_untested(s, a, "replaced_chaos",
+                               "a set_links() of the scenario has replaced a fault of --chaos", out,
+                               error);
     }
     append_failed(a, out->len > begin ? "\n" : "", out);
     return fine;

@@ -386,6 +386,14 @@ static void put_no_chaos(page *p, const run_result *r)
                    g_strdup("no fault of --chaos happened, so the verdicts say nothing about "
                             "such faults"));
     }
+    link_key_id key;
+    const int line = r->chaos ? faults_line_replacing_drawn(r->session->faults, r->world, &key) : 0;
+    if (line > 0) {
+        put_remark(p, "replaced_chaos", "chaos replaced",
+                   g_strdup_printf("set_links() in line %d has replaced the `%s` of --chaos on its "
+                                   "links; to end a change of your own, give that one `lasts`",
+                                   line, link_keys[key].name));
+    }
 }
 
 /* Without these lines, such a run would look like a test that was passed. */
