@@ -329,7 +329,7 @@ static bool refuse_timed_processes(exploration *x, GError **error)
     for (uint32_t i = 0; i < x->config.stack_size; i++) {
         has_sockets |= strcmp(x->config.stack[i].algorithm->name, "socket") == 0;
     }
-    char text[240];
+    char text[320];
     if (x->options.times.is_free) {
         g_snprintf(text, sizeof text,
                    "what a node does depends on the time, which a search of such processes does "
@@ -337,10 +337,11 @@ static bool refuse_timed_processes(exploration *x, GError **error)
                    has_sockets ? "for sockets, try time_wait = 0" : "use dasim sweep");
     } else {
         g_snprintf(text, sizeof text,
-                   "what a node does depends on the time, and what the processes do depends on the "
-                   "answers that they get; %s",
+                   "what a node does depends on the time, which dasim does not search if processes "
+                   "share a node, or use a channel or a memory; %s",
                    has_sockets ? "for sockets, try time_wait = 0; for timers, try --untimed"
-                               : "try --untimed, or use dasim sweep");
+                               : "if the nodes have timers but compare no times, try --untimed; or "
+                                 "use dasim sweep");
     }
     return explore_refuse(x->scenario, error, "processes", text);
 }

@@ -61,7 +61,7 @@ typedef struct analysis_cell {
     GPtrArray *checked;  /* char *: the properties that hold or are violated in at least one run */
     GPtrArray *reported; /* char *: the same, or inconclusive */
     uint64_t limited;    /* runs that a limit has ended, for example `events` */
-    uint64_t asserted;   /* runs that a failed assertion has ended */
+    uint64_t asserted;   /* runs that a failed assertion or a wrong module has ended */
     uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
     uint64_t unanswered;                /* runs that have left a request without an answer */
     uint64_t missed;                    /* runs in which a fault of the scenario did not happen */

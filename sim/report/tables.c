@@ -289,7 +289,8 @@ static void explain_asserted(const analysis *a, GString *out)
     }
     if (runs > 0) {
         g_string_append_printf(out,
-                               "\nA failed assertion has ended %" PRIu64 " run%s early. The means "
+                               "\nA failed assertion or a mistake of a module has ended %" PRIu64
+                               " run%s early. The means\n"
                                "include such runs, so totals can look too small.\n",
                                runs, plural_s(runs));
     }

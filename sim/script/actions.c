@@ -266,7 +266,10 @@ static void members_take(lua_State *L, int index, uint32_t group, action_handle 
     if (count == 0) {
         fail_at(
             L, r.line,
-            "partition() has an empty group; write the nodes of each group, for example {0, 1}");
+            "partition() has an empty group; write the nodes of each group, for example {0, 1}%s",
+            source_mentions(&script_of(L)->text, "lasts")
+                ? "; if this is { lasts = nil }, leave the table out"
+                : "");
     }
 }
 
