@@ -26,6 +26,14 @@ enum kind { OPEN, OPENED, DATA, WINDOW, SHUT, RESET, PACKET, NO_RECEIVER };
 enum direction { INPUT = 1, OUTPUT = 2, BOTH = 3 };
 enum phase { FREE, IDLE, LISTENING, CONNECTING, WAITING, CONNECTED, CLOSED };
 
+/* What has happened since the last frame of a stream came from a node. A transport delivers each
+ * OPEN, however late, while TCP stops repeating a request that was given up. */
+enum silence {
+    HEARD,
+    UNANSWERED, /* an attempt to connect to the node was given up */
+    SILENT      /* so was one that began after that; further ones hold their OPEN back */
+};
+
 typedef struct frame {
     uint32_t kind;
     uint32_t to, from; /* IDs of sockets. OPEN, to: a port. PACKET, NO_RECEIVER: ports. RESET: 0
@@ -56,7 +64,7 @@ typedef struct socket {
     uint32_t first, used;       /* start and length of the ring buffer, in bytes */
     uint32_t packets;           /* number of datagrams in the ring buffer */
     bool has_reported_end;      /* an INPUT has found the final end of the stream */
-    bool is_held_back;          /* CONNECTING: it has not sent OPEN yet, see socket_is_silent() */
+    uint8_t silence;            /* CONNECTING: that of its node, when it began or last heard it */
     bool keeps_port;            /* BIND has named its port, which stays in use after a connection */
     bool is_disconnecting;      /* SHUTDOWN came while it was `fresh` and CLOSED: no more CONNECT */
     uint32_t rank;              /* of the sockets of a port, the one bound last has the highest */
@@ -168,10 +176,8 @@ static inline uint32_t *socket_allowed(dasim_node *self, uint32_t node)
     return socket_order(self) + self->params[PROCESSES] + node;
 }
 
-/* 1: an attempt to connect to the node was given up, and no frame of a stream has come from it since
- * then. The transport would still deliver the OPEN of each further attempt, however late, so these
- * wait for such a frame. TCP simply stops repeating its request. */
-static inline uint32_t *socket_is_silent(dasim_node *self, uint32_t node)
+/* See enum silence. */
+static inline uint32_t *socket_silence(dasim_node *self, uint32_t node)
 {
     return socket_allowed(self, self->nodes) + node;
 }
@@ -179,7 +185,7 @@ static inline uint32_t *socket_is_silent(dasim_node *self, uint32_t node)
 /* For each descriptor of the process, from FIRST_DESCRIPTOR on: the index of its socket + 1. */
 static inline uint16_t *socket_files(dasim_node *self, uint32_t process)
 {
-    uint16_t *all = (uint16_t *)(void *)socket_is_silent(self, self->nodes);
+    uint16_t *all = (uint16_t *)(void *)socket_silence(self, self->nodes);
     return all + process * self->params[DESCRIPTORS];
 }
 

@@ -48,7 +48,7 @@ void stream_lose(socket *s, uint32_t error)
 void stream_end_session(dasim_node *self, socket *s, uint32_t error)
 {
     if (s->phase == CONNECTING && error == DASIM_ECONNRESET) {
-        s->is_held_back = false;
+        s->silence = HEARD;
         send_frame(self, s, OPEN, s->advertised);
     } else {
         stream_lose(s, error);
@@ -65,14 +65,16 @@ static void ask_for_answer(dasim_node *self, uint32_t node)
 
 void streams_hear(dasim_node *self, uint32_t node)
 {
-    for (uint32_t i = 0; *socket_is_silent(self, node) && i < self->params[SOCKETS]; i++) {
+    for (uint32_t i = 0; *socket_silence(self, node) && i < self->params[SOCKETS]; i++) {
         socket *s = &socket_state(self)->sockets[i];
-        if (s->phase == CONNECTING && s->is_held_back && s->node == node) {
-            s->is_held_back = false;
-            send_frame(self, s, OPEN, s->advertised);
+        if (s->phase == CONNECTING && s->node == node) {
+            if (s->silence == SILENT) {
+                send_frame(self, s, OPEN, s->advertised);
+            }
+            s->silence = HEARD;
         }
     }
-    *socket_is_silent(self, node) = 0;
+    *socket_silence(self, node) = HEARD;
 }
 
 socket *stream_pending(dasim_node *self, const socket *l, bool complete, uint32_t *count)
@@ -150,14 +152,19 @@ static void on_data(dasim_node *self, socket *s, const void *bytes, uint32_t siz
     }
 }
 
-/* The socket with this ID on the node no longer waits for room in a backlog. */
+/* The socket with this ID on the node has given up before it has received OPENED. Each attempt has
+ * some answer, so that the node knows that this one is not silent. */
 static void on_withdrawal(dasim_node *self, uint32_t node, uint32_t id)
 {
-    for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
+    for (uint32_t i = 0; id != 0 && i < self->params[SOCKETS]; i++) {
         socket *s = &socket_state(self)->sockets[i];
-        if (s->phase == WAITING && s->node == node && s->remote == id) {
-            *s = (socket){0};
+        if (s->id == 0 || s->type != DASIM_SOCKET_STREAM || s->node != node || s->remote != id) {
+            continue;
         }
+        if (s->phase == WAITING && node != self->id) {
+            frame_send(self, node, &(frame){.kind = RESET}, NULL, 0);
+        }
+        stream_lose(s, DASIM_ECONNRESET); /* a complete one stays: SELECT can have reported it */
     }
 }
 
@@ -177,7 +184,7 @@ void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes
     }
     socket *s = socket_find(self, f->to);
     bool due = s && s->node == node && s->remote == (f->kind == OPENED ? 0 : f->from);
-    if (!due && (f->kind == DATA || f->kind == OPENED)) {
+    if (!due && f->kind == DATA) { /* an OPENED has crossed a withdrawal */
         frame no = {.kind = RESET, .to = f->from, .from = f->to};
         frame_send(self, node, &no, NULL, 0);
     }
@@ -301,8 +308,8 @@ static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
         s->error = 0;
         /* If the timer already runs for another stream, its next period is not a whole one. */
         s->probed = socket_state(self)->is_probing ? -self->params[PROBE_EVERY] : 0;
-        s->is_held_back = *socket_is_silent(self, s->node);
-        if (s->is_held_back) {
+        s->silence = (uint8_t)*socket_silence(self, s->node);
+        if (s->silence == SILENT) {
             ask_for_answer(self, s->node);
         } else {
             send_frame(self, s, OPEN, s->advertised);
@@ -403,13 +410,15 @@ static void stop_listening(dasim_node *self, const socket *l)
     }
 }
 
-/* Takes the request for a connection back. Without probes, no later request may wait for an answer:
- * a crash can lose it. */
+/* Takes the request for a connection back. */
 static void withdraw(dasim_node *self, const socket *s)
 {
-    if (!s->is_held_back) {
+    uint32_t *silence = socket_silence(self, s->node);
+    if (s->silence != SILENT) {
         send_frame(self, s, RESET, 0);
-        *socket_is_silent(self, s->node) = s->node != self->id && self->params[PROBE_EVERY] > 0;
+    }
+    if (s->node != self->id && *silence != SILENT) {
+        *silence = s->silence == HEARD ? UNANSWERED : SILENT;
     }
 }
 
@@ -635,7 +644,7 @@ void streams_probe(dasim_node *self)
         s->probed += s->phase == CONNECTING ? self->params[PROBE_EVERY] : 0;
         if (s->phase == CONNECTING && s->probed >= self->params[CONNECT_TIMEOUT]) {
             give_up_connecting(self, s, DASIM_ETIMEDOUT);
-        } else if (s->phase == CONNECTING && s->is_held_back) {
+        } else if (s->phase == CONNECTING && s->silence == SILENT) {
             ask_for_answer(self, s->node);
         } else if (is_stalled(self, s) && s->node != self->id && *socket_allowed(self, s->node)) {
             send_frame(self, s, WINDOW, s->advertised);
