@@ -83,6 +83,7 @@ typedef struct load_counts {
     int64_t progress_at; /* the last time at which a client completed a part of its work */
     uint64_t setbacks;   /* entries that ended because the client lost its resource */
     int64_t step_at;     /* when a client last lost a resource, or got one of several; 0: never */
+    int64_t granted_at;  /* when a client last began to hold its resources; 0: never */
     int64_t idle_at;     /* the last idle step that can still lead to progress */
     uint64_t at_once;    /* works that were completed at `progress_at` */
     int64_t waits_from;  /* see load_begin_wait() */

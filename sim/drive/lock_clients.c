@@ -309,6 +309,7 @@ static void on_granted(lock_clients *self, world *w, uint32_t node, clients_stat
         acquire_next(self, w, node, s);
     } else {
         c->phase = PHASE_HOLDING;
+        s->counts.granted_at = world_now(w);
         int64_t hold =
             load_draw(w, CLIENT_TIME(&self->config, node, hold), PURPOSE_HOLD, node, c->turns);
         load_begin_wait(&self->load, w);

@@ -468,11 +468,13 @@ static void append_waiting(const session *s, bool grants_come, GString *text)
     }
 }
 
-/* The last time at which a process that cannot continue began to wait, or ended. */
+/* The last time at which a client began to hold, or a process that cannot continue began
+ * to wait, or ended. */
 static int64_t last_wait(const session *s)
 {
     uint32_t count = session_process_count(s);
-    int64_t last = 0;
+    const load_counts *counts = s->load ? world_driver_state(s->world, s->load->driver) : NULL;
+    int64_t last = counts ? counts->granted_at : 0;
     for (uint32_t i = 0; i < count; i++) {
         process_status status;
         if (process_status_of(s->processes, s->world, i, &status) &&

@@ -99,7 +99,7 @@ Test (blocked, a_wait_is_not_dated_by_the_last_of_many_equal_losses) {
 }
 
 Test (blocked, a_run_ends_if_only_timeouts_repeat) {
-    expect_blocked(CRASHED_HOLDER("20ms"), "no client has made progress since 7.00 ms; a client of "
+    expect_blocked(CRASHED_HOLDER("20ms"), "no client has made progress since 9.00 ms; a client of "
                                            "node 1 waits; only timers and the messages REQUEST, "
                                            "WAIT and QUERY repeat");
 }

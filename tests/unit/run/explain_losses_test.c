@@ -464,3 +464,11 @@ Test (explain_losses, a_later_partition_does_not_make_a_harmless_cut_a_cause) {
         "at('10ms', cut(1, 3, { lasts = '5ms' })), at('100ms', partition({ 0, 1 })) } }",
         "also possible", false);
 }
+
+Test (explain_losses, a_grant_is_progress_even_if_its_entry_is_never_completed) {
+    expect_words(
+        "return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '10ms' }, "
+        "workload = lock_clients { clients = { 1, 2 }, think = '100s', entries = 1, hold = "
+        "'5ms' }, faults = { when('GRANT', nth(1), crash(receiver())) } }",
+        "no client has made progress since 100 s", true);
+}
