@@ -209,6 +209,7 @@ static void begin_step(const processes *self, world *w, uint32_t id, const opera
     p->kind = (uint16_t)o->kind;
     p->object = o->object;
     p->call = o->call;
+    p->heard = o->kind == OPERATION_HEAR ? (uint8_t)(o->call + 1) : p->heard;
     p->since = p->attempted = world_now(w);
     p->wanted_at = MAX(p->wanted_at, world_alarm_time(w));
     p->is_woken = false;
@@ -247,7 +248,31 @@ static bool has_waiting_holder(const processes *self, const world *w)
     return has;
 }
 
-/* After drain(), a process goes on only to release its resources, or to let a holder do so. */
+static bool serves(const processes *self, uint32_t id)
+{
+    return self->config.serves && self->config.serves(self->config.context, id);
+}
+
+/* Counts the call of a server that can be needed for an answer to a client of the workload. Their
+ * number and time are limited, so that a run still becomes quiet if the answer never comes. */
+static bool serves_waiting_client(const processes *self, world *w, uint32_t id, const operation *o)
+{
+    enum { CALLS_PER_NODE = 16 };
+    const client_load *clients = self->config.clients;
+    if (clients == NULL || !serves(self, id) || clients->is_idle(clients, w)) {
+        return false;
+    }
+    if (o->kind == OPERATION_ASK && process_asks_for_answer(w, o->object, o->call)) {
+        return false; /* that would be further work for the metrics */
+    }
+    const load_counts *counts = world_driver_state(w, clients->driver);
+    return world_now(w) - MAX(counts->progress_at, counts->waits_from) <=
+               self->config.serving_time &&
+           process_state_of(self, w)->processes[id].late_calls++ / CALLS_PER_NODE < world_nodes(w);
+}
+
+/* After drain(), a process goes on only to release its resources, to let a holder do so, or to
+ * serve a client that waits. */
 static bool must_stop(const processes *self, world *w, uint32_t id, const operation *o)
 {
     const process_state *s = process_state_of(self, w);
@@ -255,7 +280,16 @@ static bool must_stop(const processes *self, world *w, uint32_t id, const operat
         return true;
     }
     return s->processes[id].holds == 0 && o->kind != OPERATION_SLEEP &&
-           (o->kind == OPERATION_LOCK || !has_waiting_holder(self, w));
+           (o->kind == OPERATION_LOCK ||
+            !(has_waiting_holder(self, w) || serves_waiting_client(self, w, id, o)));
+}
+
+/* Has drain() stopped clients of the workload before their last request? */
+static bool misses_requests(const processes *self, const world *w)
+{
+    const client_load *clients = self->config.clients;
+    return process_state_of(self, w)->counts.draining && clients &&
+           !clients->is_complete(clients, w);
 }
 
 /* Has drain() stopped a process that would have done something new by now? */
@@ -278,6 +312,7 @@ static void block(const processes *self, world *w, uint32_t id, const operation 
     begin_step(self, w, id, o);
     if (s->counts.draining && must_stop(self, w, id, o)) {
         process_change(s, p, PHASE_STOPPED, p->holds);
+        p->value = o->kind == OPERATION_HEAR && o->value == 1;
     } else if (o->kind == OPERATION_SLEEP) {
         process_change(s, p, PHASE_SLEEPING, p->holds);
         sleep_for(self, w, id, &o->time);
@@ -324,10 +359,9 @@ static bool serves_nobody(const processes *self, const world *w, uint32_t id)
     const processes_config *c = &self->config;
     operation_kind kind = (operation_kind)all[id].kind;
     bool is_call = kind == OPERATION_CALL || kind == OPERATION_FORK || kind == OPERATION_AWAIT;
-    bool is_so = c->serves && !c->has_duration && is_call && c->serves(c->context, id);
+    bool is_so = !c->has_duration && is_call && serves(self, id);
     for (uint32_t i = 0; is_so && i < self->count; i++) {
-        is_so =
-            !process_is_alive(&all[i]) || c->serves(c->context, i) || process_is_of_round(&all[i]);
+        is_so = !process_is_alive(&all[i]) || serves(self, i) || process_is_of_round(&all[i]);
     }
     return is_so;
 }
@@ -414,7 +448,7 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
             if (next.size > 0) { /* no other record need show this time and this process */
                 world_note(w, process_node(self, s, id), id, next.text, next.size);
             }
-            s->fails_after_stop = misses_steps(self, w);
+            s->fails_after_stop = misses_steps(self, w) || misses_requests(self, w);
             /* The run ends here. Records of its end would show effects before their cause. */
             s->processes[id].since = world_now(w);
             process_change(s, &s->processes[id], PHASE_OVER, s->processes[id].holds);
@@ -445,7 +479,11 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
 static bool postpones_timeout(const processes *self, const world *w, uint32_t id)
 {
     const process *p = &process_state_of(self, w)->processes[id];
-    return p->holds == 0 && p->until > p->since && misses_steps(self, w) &&
+    const client_load *clients = self->config.clients;
+    /* A client that waits can need what a server does after a timeout. */
+    const bool lacks_clients =
+        misses_requests(self, w) && serves(self, id) && clients->is_idle(clients, w);
+    return p->holds == 0 && p->until > p->since && (lacks_clients || misses_steps(self, w)) &&
            (needs_process(p) || (p->kind == OPERATION_LOCK && has_waiting_holder(self, w))) &&
            !process_repeats(self, w, id);
 }

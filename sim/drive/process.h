@@ -170,8 +170,11 @@ typedef struct processes_config {
     uint64_t (*position_but_draws)(void *context, uint32_t process);
     /* Is the process meant to go on for ever? NULL: none is. */
     bool (*serves)(void *context, uint32_t process);
-    bool has_duration; /* of the run: servers go on until then */
-    uint32_t of_user;  /* a bit for each component that is no module of dasim */
+    /* A workload whose clients can need servers, as servers can need them; NULL: none. */
+    const client_load *clients;
+    int64_t serving_time; /* ns after their last progress for which servers go on after drain() */
+    bool has_duration;    /* of the run: servers go on until then */
+    uint32_t of_user;     /* a bit for each component that is no module of dasim */
 } processes_config;
 
 typedef struct processes processes;
@@ -200,6 +203,7 @@ char *process_unknown_name(const char *name, const char *const *names, uint32_t 
 typedef struct process_status {
     process_step step;     /* WAITS: for an answer, without a timeout */
     bool is_before_call;   /* the end of the workload has stopped it before its last operation */
+    bool has_indication;   /* ... and one that it awaits or polls for has come */
     bool cycles;           /* see process_body */
     bool can_be_surprised; /* see FUTURE_SURPRISE */
     bool is_of_round;      /* a short child of a server that forks in each of its rounds */
@@ -270,6 +274,8 @@ uint32_t processes_busy(const processes *p, const world *w);
 bool processes_have_left_request(const processes *p, const world *w);
 /* Does a process stand still only because the workload has ended? */
 bool processes_have_stopped(const processes *p, const world *w);
+/* Does an ASK with this `object` and `call` wait for an indication? */
+bool process_asks_for_answer(const world *w, uint32_t component, uint32_t op);
 /* Has a process failed, and can the reason be that drain() had stopped another one before? */
 bool processes_fail_after_stop(const processes *p, const world *w);
 /* Does it hold a resource, and wait for something that another process can cause, or stand still

@@ -40,6 +40,11 @@ static void send(const processes *self, world *w, uint32_t id)
                          p->wanted_at);
 }
 
+bool process_asks_for_answer(const world *w, uint32_t component, uint32_t op)
+{
+    return operation_answers(world_config_of(w)->stack[component].algorithm, op) > 0;
+}
+
 void process_ask(const processes *self, world *w, uint32_t id)
 {
     process_state *s = process_state_of(self, w);
@@ -96,16 +101,17 @@ static uint32_t find_asking(const processes *self, const world *w, uint32_t node
 
 void process_on_indication(const processes *self, world *w, uint32_t node, process_indication of)
 {
-    const process_state *s = process_state_of(self, w);
+    process_state *s = process_state_of(self, w);
     uint32_t i = 0, id, asking = find_asking(self, w, node, &of);
     if (asking != NOBODY) {
         process_stop_asking(self, w, asking); /* the next one can ask */
     }
     while ((id = process_next(self, s, node, &i)) != NOBODY) {
-        const process *p = &s->processes[id];
+        process *p = &s->processes[id];
         if (!process_is_alive(p)) {
             continue;
         }
+        p->value |= p->phase == PHASE_STOPPED && p->heard == of.op + 1;
         of.answers = id == asking && !p->timed_out;
         self->config.indicated(self->config.context, id, &of);
         if (id == asking || (p->phase == PHASE_WAITING && p->kind == OPERATION_HEAR &&

@@ -243,6 +243,7 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
     bool has_asked = process_is_alive(p) && p->kind != OPERATION_SLEEP && p->phase != PHASE_STOPPED;
     *out = (process_status){.step = process_step_of(self, w, id),
                             .is_before_call = p->phase == PHASE_STOPPED,
+                            .has_indication = p->phase == PHASE_STOPPED && p->value == 1,
                             .cycles = process_cycles_for_ever(self, w, id),
                             .can_be_surprised = process_can_be_surprised(self, w, id),
                             .is_of_round = process_is_of_round(p),

@@ -110,7 +110,8 @@ typedef struct process_loop {
 
 typedef struct process {
     uint64_t draws;    /* n of its random draws */
-    uint64_t value;    /* READY: the answer; WAITING with an ASK: its place in the queue */
+    uint64_t value;    /* READY: the answer; WAITING with an ASK: its place in the queue;
+                        * STOPPED: 1 if it has an indication for its next HEAR */
     int64_t since;     /* of the operation that blocks, or of the end of the process */
     int64_t wanted_at; /* `since`, less the time for which it had to wait for its node */
     int64_t attempted; /* `since`, or when it last attempted its call after it was woken */
@@ -126,12 +127,13 @@ typedef struct process {
     uint32_t call;           /* CALL, ASK, HEAR; FORK: ID of the child + 1; LOCK: 1 if it only
                               * reads */
     uint32_t known;          /* bit by channel component: it has received a call of the process */
-    uint16_t has_forked;
+    uint8_t has_forked;
+    uint8_t heard;         /* `call` + 1 of its last HEAR; 0: there was none */
     uint16_t is_woken;     /* WAITING: its alarm is set, at which it attempts its call again */
     uint32_t node, parent; /* of a child; parent: ID + 1; 0: it has none, or the parent is over */
     uint32_t index;        /* of a child, on its node; 0: the slot has none */
     uint32_t status;       /* of a child that is over */
-    uint32_t unused;       /* no padding */
+    uint32_t late_calls;   /* see serves_waiting_client() */
     uint8_t timed_out;     /* the operation has timed out; WAITING: see give_up.h */
     uint8_t is_idle;       /* the operation that blocks changes nothing for others */
     uint8_t kill;          /* not 0: it ends before its next step. The `cause` for before_death();

@@ -117,7 +117,7 @@ static void end_by_scenario(execution *x, const GError *error)
     const session *s = x->session;
     bool follows_stop = s->processes && processes_fail_after_stop(s->processes, s->world);
     const char *doubt = follows_stop && !is_limit
-                            ? "; but the end of the workload had stopped other processes, which "
+                            ? "; but the end of the workload had stopped other clients, which "
                               "can be the cause: set a longer `duration`"
                             : "";
     execution_end_early(x,

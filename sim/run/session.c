@@ -4,11 +4,13 @@
  */
 #include "run/session.h"
 
+#include "run/execution.h"
 #include "run/reach.h"
 #include "run/repetition.h"
 
 #include "base/duration.h"
 #include "drive/chaos.h"
+#include "drive/request_clients.h"
 #include "observe/names.h"
 #include "plugin/plugin.h"
 #include "run/process_report.h"
@@ -163,6 +165,12 @@ static const char *name_of(void *context, uint32_t process)
     return scenario_process_name(((session *)context)->scenario, process);
 }
 
+/* Final reads must come after all other work, so no server may go on for them. */
+static bool can_be_served(const scenario *s)
+{
+    return s->workload.make == request_clients_make && !has_final_reads(s);
+}
+
 static void add_clients(session *s)
 {
     scenario *of = s->scenario;
@@ -185,6 +193,8 @@ static void add_clients(session *s)
                                    .position = position_of,
                                    .position_but_draws = position_but_draws,
                                    .serves = serves,
+                                   .clients = can_be_served(of) ? s->load : NULL,
+                                   .serving_time = of->settle / 4,
                                    .has_duration = of->duration >= 0,
                                    .of_user = repetition_of_user(s),
                                    .preempt = of->preempt,

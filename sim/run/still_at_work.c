@@ -2,6 +2,7 @@
 #include "run/execution.h"
 
 #include "base/duration.h"
+#include "drive/request_clients.h"
 #include "plugin/plugin.h"
 
 typedef bool node_test(const world *w, uint32_t node);
@@ -379,7 +380,7 @@ static bool can_need_any_step(const session *s, uint32_t process, process_status
 
 /* A stopped process that can end such a wait; NOBODY: there is none. It probably cannot if the wait
  * has lasted for most of the run, and the process has had answers in this time, and
- * is past its first round. */
+ * is past its first round, and is meant to go on or only repeats the same steps. */
 static uint32_t stopped_before_its_turn(const execution *x)
 {
     enum { STEPS_OF_ROUND = 10 };
@@ -393,7 +394,29 @@ static uint32_t stopped_before_its_turn(const execution *x)
         if (process_status_of(s->processes, s->world, i, &status) && status.is_before_call &&
             status.step == PROCESS_CONTINUES &&
             (last_wait > x->result->stopped_at / 2 || status.answered_at <= last_wait ||
-             status.steps <= STEPS_OF_ROUND)) {
+             status.steps <= STEPS_OF_ROUND ||
+             !(status.cycles || scenario_process_serves(s->scenario, i)))) {
+            return i;
+        }
+    }
+    return NOBODY;
+}
+
+/* While clients of the workload wait: a process that is stopped in the middle of what can be a job
+ * for them. NOBODY: there is none. */
+static uint32_t stopped_worker(const session *s)
+{
+    const bool clients_wait =
+        s->scenario->workload.make == request_clients_make && !s->load->is_idle(s->load, s->world);
+    for (uint32_t i = 0; clients_wait && i < session_process_count(s); i++) {
+        process_status p;
+        if (!process_status_of(s->processes, s->world, i, &p) || !p.is_before_call) {
+            continue;
+        }
+        const bool hands_over =
+            p.kind == OPERATION_FORK ||
+            (p.kind == OPERATION_ASK && !process_asks_for_answer(s->world, p.object, p.call));
+        if (p.has_indication || (hands_over && p.step == PROCESS_CONTINUES)) {
             return i;
         }
     }
@@ -426,8 +449,14 @@ static char *why_process_can_matter(const execution *x)
                                  is_needed ? "" : ", or call p:serve() if it is meant to go on");
         }
     }
-    const uint32_t stopped = stopped_before_its_turn(x);
-    return stopped == NOBODY ? NULL : stopped_words(s, stopped, "");
+    const uint32_t worker = stopped_worker(s);
+    const uint32_t stopped = worker != NOBODY ? worker : stopped_before_its_turn(x);
+    return stopped == NOBODY
+               ? NULL
+               : stopped_words(s, stopped,
+                               scenario_process_serves(s->scenario, stopped)
+                                   ? ", or let the loops that make requests end before it"
+                                   : "");
 }
 
 /* A fault that the stop has left out can end an outage. To be freed; NULL: there is none. */

@@ -423,7 +423,7 @@ Test (explain_processes, the_end_of_the_workload_causes_no_timeout) {
 }
 
 Test (explain_processes, a_failure_after_the_stop_of_another_process_names_this_stop) {
-    const char *words = "had stopped other processes";
+    const char *words = "had stopped other clients";
     expect_words(BEHIND_STOPPED("p:sleep('3s') assert(posted)"), words, true);
     expect_words(BEHIND_STOPPED("p:sleep('3s') error('not posted')"), words, true);
     expect_words(BEHIND_STOPPED("p:sleep('1200ms') assert(posted)"), words, false);
@@ -474,5 +474,42 @@ Test (explain_processes, a_holder_that_polls_can_need_a_stopped_server) {
 Test (explain_processes, a_socket_that_is_closed_takes_its_attempt_to_connect_back) {
     expect_words(CONNECTS("", "p:sleep('100s')", "40"), "accepted 2.", true); /* as in Linux */
     expect_words(CONNECTS("faults = { at(0, partition({ 0 }, { lasts = '20s' })) },", "", "190"),
-                 "accepted 1.", true);
+                 "accepted 2.", true);
+}
+
+Test (explain_processes, an_attempt_that_was_given_up_does_not_delay_the_next_one) {
+    expect_words(
+        "return scenario { nodes = 2, links = { latency = '10ms' }, run = channel.socket { "
+        "transport = transport.sliding_window {} }, processes = { process(1, function(p) "
+        "for port = 80, 81 do local l = p:socket('internet', 'stream') p:bind(l, port) "
+        "p:listen(l, port == 80 and 8 or 0) end p:sleep('10s') end), process(0, function(p) "
+        "local function try(port, time) local s = p:socket('internet', 'stream') local ok = "
+        "p:connect(s, 1, port, { timeout = time }) p:close(s) return ok end assert(try(81, "
+        "'1s')) for i = 1, 5 do assert(not try(81, '25ms')) end assert(try(80, '25ms')) "
+        "end) } }",
+        "every_process_ends holds", true);
+}
+
+/* A worker on node 0 does the jobs of two clients. It answers `job` only if `answers` is true. */
+#define WITH_WORKER(answers)                                                                       \
+    "local jobs = algorithm { name = 'jobs', provides = 'jobs', requests = { ECHO = { value = 0 "  \
+    "}, FINISH = { value = 0, who = nobody } }, indications = { ECHO_OK = { value = 0 }, JOB = { " \
+    "value = 0, who = nobody } }, answers = { ECHO = 'ECHO_OK' }, messages = { M = { value = 0, "  \
+    "is_job = false } }, on_request = { ECHO = function(me, m) me:send(0, 'M', { value = "         \
+    "m.value, is_job = true }) end, FINISH = function(me, m) me:send(m.who, 'M', { value = "       \
+    "m.value }) end }, on_message = { M = function(me, m) if m.is_job then me:indicate('JOB', { "  \
+    "value = m.value, who = m.from }) else me:indicate('ECHO_OK', { value = m.value }) end end } " \
+    "} "                                                                                           \
+    "return scenario { nodes = 3, run = jobs {}, duration = '1s', workload = request_clients { "   \
+    "clients = { 1, 2 }, think = '1ms' }, processes = { process(0, function(p) p:serve() while "   \
+    "true do local job = p:await('JOB', { timeout = '3s' }) if not job then p:note('no job') end " \
+    "p:sleep('5ms') if job and " answers                                                           \
+    " then p:ask('FINISH', { value = job.value, who = job.who }) end end end) } }"
+
+Test (explain_processes, a_server_finishes_the_jobs_of_clients_that_wait_at_the_end) {
+    expect_words(WITH_WORKER("true"), "every_request_answered holds", true);
+    expect_words(WITH_WORKER("true"), "no job", false);
+    expect_words(WITH_WORKER("(now() < 990 * ms or p:sleep('20s') or true)"),
+                 "every_request_answered inconclusive", true);
+    expect_words(WITH_WORKER("job.who == 1"), "every_request_answered violated", true);
 }
