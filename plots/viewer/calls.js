@@ -743,6 +743,9 @@ function failureInWords(request, answer, object) {
         : error !== 'EAGAIN' || object === UNKNOWN_OBJECT ? ''
         : object.startsWith('semaphore') ? 'it is 0' : 'it is locked';
     const isRenamed = error === 'EAGAIN' && object.startsWith('mutex'); /* the process gets EBUSY */
+    if (error === 'ETIMEDOUT' && does.startsWith('wait for')) {
+        return `no longer ${does.replace('wait', 'waits')}: ${error}`;
+    }
     return `cannot ${does}: ${!why ? error : isRenamed ? why : `${why} (${error})`}`;
 }
 

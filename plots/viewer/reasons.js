@@ -18,6 +18,7 @@
  * - A clock comes after a long pause of a holder during which a timeout has expired.
  * - A property() that is false at the end and names no record is about the nodes that it names; if that gives no reason, about all.
  *   A slow message that has arrived then comes after one that never has.
+ * - If the property names a message that a node has left unanswered, an earlier copy at this node comes before other copies.
  * - A message whose fields name another resource or object does not count.
  * - One run cannot show whether a recovery or an unusual message is the cause, so the page names both.
  * - If the best reason is old, the page also names a fault or a loss from just before the violation.
@@ -386,7 +387,7 @@ function oddMessages(run, scene) {
         }
         if (run.messageEnd.subarray(run.firstMessage[sent], m).some((copy) => run.kind[copy] === KIND.RECEIVE)) {
             if (isOver) {
-                add('twice', end === run.cause[index] ? 10 : 1); /* more if the violation is the reaction to it */
+                add('twice', end === run.cause[index] ? 10 : scene.isWaiting && end <= named && to === run.node[named] && run.kind[named] === KIND.RECEIVE ? 6 : 1); /* most if the violation is the reaction to it */
                 found.at(-1).arrivals = arrivalsOf(run, sent, index);
             }
             continue;

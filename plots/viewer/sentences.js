@@ -180,7 +180,8 @@ function oddArrivalInWords(run, index) {
     const { reason } = run.what[run.whatOf[index]], sent = run.cause[index], first = sent >= 0 ? run.firstMessage[sent] : -1;
     const hasCopies = first >= 0 && run.messageSend[first + 1] === sent;
     const again = hasCopies && arrivalsOf(run, sent, index).length > 1 ? ' again' : '';
-    const content = reason === 'changed' && (run.what[run.whatOf[index]].words.includes('{') ? wordsOf(run, index) : bodyOf(run, index).replaceAll('=', ' '));
+    const wordsDiffer = reason === 'changed' && run.what[run.whatOf[index]].words.includes('{') && (sent < 0 || wordsOf(run, index) !== wordsOf(run, sent));
+    const content = reason === 'changed' && (wordsDiffer ? wordsOf(run, index) : bodyOf(run, index).replaceAll('=', ' '));
     return `${again}${['changed', 'corrupt'].includes(reason) ? `, ${reason}` : ''}${content ? `: ${content}` : ''}`;
 }
 

@@ -97,6 +97,7 @@ const CAUSES = {
     wiped_disk: /Before that, node 0 crashed at 5\.00 ms .* without its state\. Another possible cause: PLUS /,
     two_times: /^Node 0 hears at 1\.00 ms, node 1 at 2\.00 ms\./,
     cut_and_pauses: /At the end of the run, node 1 is still paused, node 2 is still paused\.$/,
+    late_copy: /^The accesses of nodes 0, 1 and 3 to the memory never end\. [^.]*ASK_READ /,
     two_copies: /Another possible cause: REQUEST .* twice, the second time at 31\.0 ms\.$/,
     bypassed_after_loss: /^Node 0 has waited .* Before that, REQUEST .* from node 1 to node 3 was lost at 50\.0 ms/,
     two_violations: /^Node 0 names node 1, node 1 names node 1, node 2 names no leader, but the highest live node is 2; /,
