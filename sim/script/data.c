@@ -252,12 +252,23 @@ static size_t separator_size(const char *at)
     return at[0] == '\r' && at[1] == '\n' ? 2 : at[0] != '\0';
 }
 
+/* A spreadsheet writes its errors as #N/A, #DIV/0! or #NAME?. These are missing values. */
+static bool is_comment(const char *row)
+{
+    if (*row != '#') {
+        return false;
+    }
+    const char *end = row + 1 + strspn(row + 1, "ABCDEFGHIJKLMNOPQRSTUVWXYZ/0");
+    const bool is_error = end > row + 1 && (*end == '!' || *end == '?') && strchr(",\r\n", end[1]);
+    return !is_error && !g_str_has_prefix(row, "#N/A");
+}
+
 /* Moves to the next row that is not empty. */
 static void skip_rows(data *d)
 {
     for (;;) {
         size_t blank = strspn(d->at, " \t");
-        if (d->at[blank] == '#') {
+        if (is_comment(d->at + blank)) {
             blank += strcspn(d->at + blank, "\r\n");
         }
         if (d->at[blank] != '\n' && d->at[blank] != '\r') {
@@ -313,9 +324,10 @@ bool data_next(data *d, cell *c)
         d->line++;
         d->row_ended = false;
         skip_rows(d);
-    } else if (d->line == 1) {
+    } else if (!d->has_begun) {
         skip_rows(d);
     }
+    d->has_begun = true;
     if (*d->at == '\0') {
         return false;
     }

@@ -17,6 +17,7 @@ typedef struct data {
     const char *at;   /* the rest of the file */
     int line;         /* of the last cell */
     bool row_ended;   /* the last cell was the end of its row */
+    bool has_begun;   /* data_next() has been called */
     location from;    /* location of the path in the scenario */
     lua_State *L;
 } data;
@@ -37,7 +38,7 @@ void data_check_closed(lua_State *L);
  * traces contain them, and a sweep knows when they have changed. */
 void data_keep_program(lua_State *L, int index, const location *p);
 
-/* Reads the next cell. Skips empty rows and rows that begin with '#'. Returns false at the end. */
+/* Reads the next cell. Skips empty rows and comments ('#'). Returns false at the end. */
 bool data_next(data *d, cell *c);
 
 /* The number in a cell, multiplied by `unit`. `expected`: for the error if there is no number. */

@@ -42,6 +42,9 @@ static cell *read_names(data *d, uint32_t *count)
         if (*count == PLACES_MAX) {
             data_fail(d, &c, "at most 2000 names of places");
         }
+        if (c.size == 0) {
+            data_fail(d, &c, "the name of a place");
+        }
         if (c.size > NAME_SIZE_MAX) {
             data_fail(d, &c, "a name of at most 200 bytes");
         }
