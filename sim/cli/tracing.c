@@ -9,8 +9,10 @@
 #include "cli/pipes.h"
 #include "run/about.h"
 
+#include <fcntl.h>
 #include <inttypes.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define UNTRUSTED_TRACE_LIMIT INT64_C(50000000)
@@ -217,12 +219,22 @@ source_file *files_that_fit(const export_about *about, uint64_t limit)
     return files;
 }
 
+/* After `>> FILE`, the position is at the end only from the first write on. */
+static off_t start_of(FILE *file)
+{
+    struct stat status;
+    const int fd = fileno(file);
+    const bool appends = fd >= 0 && fstat(fd, &status) == 0 && (fcntl(fd, F_GETFL) & O_APPEND);
+    return appends ? status.st_size : MAX(ftello(file), 0);
+}
+
 void writing_begin(writing *x, const world *w, export_about about)
 {
     source_file *files = files_that_fit(&about, x->as->has_files ? x->limit : UINT64_MAX);
     about.files = files;
     about.window = x->window;
     about.limit = x->limit;
+    x->start = start_of(x->out.file);
     if (x->as == export_find("dtrace") && !x->without_state &&
         !native_states_fit(world_config_of(w))) {
         complain("the states of the nodes are not stored in %s, because they are too large to be "
@@ -275,6 +287,7 @@ static NOINLINE bool check_size(writing *x)
 {
     x->unchecked = 0;
     off_t size = x->as->size ? (off_t)x->as->size(x->self) : ftello(x->out.file);
+    size -= x->as->size == NULL && size >= x->start ? x->start : 0;
     size = size < 0 && x->is_of_run ? pipes_written(x->out.file) : size;
     x->is_full = output_has_failed(&x->out) || (size >= 0 && (uint64_t)size >= x->limit);
     return x->is_full;

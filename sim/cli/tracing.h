@@ -58,6 +58,7 @@ typedef struct writing {
     const char *chaos;    /* the value of --chaos of a live run; NULL: none */
     void *self;           /* the state of the exporter, between begin and end */
     uint64_t limit;       /* bytes; the run or the export ends when the file has this size */
+    int64_t start;        /* the position in the file at which this output begins */
     uint64_t unchecked;   /* bytes that can have been written since the size was checked */
     uint64_t change_size; /* bytes that the changes of one state can need in the output */
     bool is_page;
