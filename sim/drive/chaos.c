@@ -323,7 +323,7 @@ static bool lengthen(distribution *own, distribution faulty)
     return is_longer;
 }
 
-static uint64_t probability_in(const link_quality *q, link_key_id key)
+uint64_t chaos_probability_in(const link_quality *q, link_key_id key)
 {
     return key == LINK_LOSS        ? q->loss
            : key == LINK_DUPLICATE ? q->duplicate
@@ -345,7 +345,7 @@ static void add_chance(link_key_id key, drawn d, const network_config *network, 
     bool has_own = false;
     for (guint i = 0; i < settings->len; i++) {
         action links = g_array_index(settings, action, i);
-        const uint64_t own = probability_in(&links.quality, key);
+        const uint64_t own = chaos_probability_in(&links.quality, key);
         const bool reorders = key == LINK_REORDER && own > 0;
         if (own <= p && reorders) {
             links.quality.reorder.probability = p;
@@ -468,7 +468,7 @@ static void append_kind(GString *text, uint32_t kind, drawn d)
             g_string_append_printf(text, " by %s on average", duration_format(d.held_for).text);
         }
     } else if (kind == CHAOS_DELAY) {
-        g_string_append_printf(text, " %s for ever, except on slower links",
+        g_string_append_printf(text, " %s on average for ever, but no link gets faster",
                                duration_format(d.amount / 10).text);
     }
 }

@@ -50,6 +50,9 @@ uint32_t chaos_kinds(const char *list, const world_config *config);
 void chaos_draw(uint32_t kinds, uint64_t seed, int64_t duration, const world_config *config,
                 GArray *out);
 
+/* For the keys LINK_LOSS, LINK_DUPLICATE and LINK_REORDER. */
+uint64_t chaos_probability_in(const link_quality *q, link_key_id key);
+
 /* Those of `kinds` that occur in the run with this seed, as bits. */
 uint32_t chaos_on(uint32_t kinds, uint64_t seed);
 

@@ -2,6 +2,8 @@
  * than its reader thinks. */
 #include "drive/fault_internal.h"
 
+#include "drive/chaos.h"
+
 #include "base/map.h"
 
 static bool rule_is_missed(const message_rule *rule, const fault_progress *p, bool has_begun,
@@ -172,12 +174,15 @@ bool faults_any_drawn_done(const faults *f, const world *w)
 }
 
 /* chaos.c keeps what the scenario sets at time 0 as a lower bound. */
-static bool replaces(const fault *own, const fault *drawn)
+static bool replaces(const fault *own, const fault *drawn, link_key_id key)
 {
+    const bool is_milder =
+        key == LINK_LATENCY || chaos_probability_in(&own->action.quality, key) <
+                                   chaos_probability_in(&drawn->action.quality, key);
     const bool is_in_time =
         own->trigger != TRIGGER_AT || drawn->action.lasts == 0 || own->at < drawn->action.lasts;
     return own->action.kind == ACTION_QUALITY && own->action.lasts == 0 && is_in_time &&
-           (own->action.quality_mask & drawn->action.quality_mask) != 0;
+           is_milder && (own->action.quality_mask & LINK_BIT(key)) != 0;
 }
 
 int faults_line_replacing_drawn(const faults *f, const world *w, link_key_id *key)
@@ -192,7 +197,7 @@ int faults_line_replacing_drawn(const faults *f, const world *w, link_key_id *ke
             const fault *own = fault_at(f, k);
             const bool is_at_start =
                 k < f->config.fault_count && own->trigger == TRIGGER_AT && own->at == 0;
-            if (own && own->line > 0 && !is_at_start && replaces(own, drawn) &&
+            if (own && own->line > 0 && !is_at_start && replaces(own, drawn, *key) &&
                 fault_progress_at(f, w, k)->effect == EFFECT_DONE) {
                 return own->line;
             }
