@@ -474,8 +474,8 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
 }
 
 /* A stopped process could have ended this wait in time, so the end of the workload would be the
- * cause of the timeout. Such a timeout lies beyond the end of the run. But a holder goes on, so that
- * it can release its resources. */
+ * cause of the timeout. Such a timeout lies beyond the end of the run. But a holder goes on, so
+ * that it can release its resources. */
 static bool postpones_timeout(const processes *self, const world *w, uint32_t id)
 {
     const process *p = &process_state_of(self, w)->processes[id];

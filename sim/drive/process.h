@@ -218,9 +218,8 @@ typedef struct process_status {
     uint32_t index;      /* on its node, as in the calls */
     uint32_t parent;     /* NOBODY: none */
     int64_t since;
-    int64_t answered_at; /* the last time that it received something for which it had waited */
-    uint64_t steps;      /* that it has made */
-    uint64_t record;     /* the last one before it began to wait; ENDED: the cause of its end */
+    uint64_t steps;  /* that it has made */
+    uint64_t record; /* the last one before it began to wait; ENDED: the cause of its end */
 } process_status;
 
 /* A process repeats the same steps until another one changes something; see PROCESS_REPEATS. */
@@ -276,7 +275,7 @@ bool processes_have_left_request(const processes *p, const world *w);
 bool processes_have_stopped(const processes *p, const world *w);
 /* Does an ASK with this `object` and `call` wait for an indication? */
 bool process_asks_for_answer(const world *w, uint32_t component, uint32_t op);
-/* Has a process failed, and can the reason be that drain() had stopped another one before? */
+/* Has a process failed, and can the reason be that drain() had stopped other clients before? */
 bool processes_fail_after_stop(const processes *p, const world *w);
 /* Does it hold a resource, and wait for something that another process can cause, or stand still
  * in a loop? */

@@ -256,7 +256,6 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
                             .index = process_index(self, s, id),
                             .parent = p->parent - 1u, /* 0 - 1 is NOBODY */
                             .since = p->since,
-                            .answered_at = p->loop.answered_at,
                             .steps = p->loop.steps.steps,
                             .record = has_asked ? p->asked : p->cause};
     out->awaits = awaits_of(p, out->step);

@@ -379,8 +379,8 @@ static bool can_need_any_step(const session *s, uint32_t process, process_status
 }
 
 /* A stopped process that can end such a wait; NOBODY: there is none. It probably cannot if the wait
- * has lasted for most of the run, and the process has had answers in this time, and
- * is past its first round, and is meant to go on or only repeats the same steps. */
+ * has lasted for most of the run, and the process is past its first round, and is meant to go on
+ * or only repeats the same steps. */
 static uint32_t stopped_before_its_turn(const execution *x)
 {
     enum { STEPS_OF_ROUND = 10 };
@@ -393,8 +393,7 @@ static uint32_t stopped_before_its_turn(const execution *x)
     for (uint32_t i = 0; last_wait >= 0 && i < session_process_count(s); i++) {
         if (process_status_of(s->processes, s->world, i, &status) && status.is_before_call &&
             status.step == PROCESS_CONTINUES &&
-            (last_wait > x->result->stopped_at / 2 || status.answered_at <= last_wait ||
-             status.steps <= STEPS_OF_ROUND ||
+            (last_wait > x->result->stopped_at / 2 || status.steps <= STEPS_OF_ROUND ||
              !(status.cycles || scenario_process_serves(s->scenario, i)))) {
             return i;
         }
@@ -456,7 +455,7 @@ static char *why_process_can_matter(const execution *x)
                : stopped_words(s, stopped,
                                scenario_process_serves(s->scenario, stopped)
                                    ? ", or let the loops that make requests end before it"
-                                   : "");
+                                   : ", or call p:serve() if it is meant to go on");
 }
 
 /* A fault that the stop has left out can end an outage. To be freed; NULL: there is none. */

@@ -184,7 +184,7 @@ void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes
     }
     socket *s = socket_find(self, f->to);
     bool due = s && s->node == node && s->remote == (f->kind == OPENED ? 0 : f->from);
-    if (!due && f->kind == DATA) { /* an OPENED has crossed a withdrawal */
+    if (!due && f->kind == DATA) { /* a late OPENED needs no RESET: withdraw() has sent one */
         frame no = {.kind = RESET, .to = f->from, .from = f->to};
         frame_send(self, node, &no, NULL, 0);
     }

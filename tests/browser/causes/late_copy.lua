@@ -1,4 +1,4 @@
--- The copy of ASK_READ blocks object 1. That of ASK_WRITE is harmless, and comes after all waits have begun.
+-- The copy of ASK_READ blocks object 1. That of ASK_WRITE is harmless, and comes much later.
 return scenario {
   nodes = 4, objects = 2, run = memory.write_invalidate {},
   workload = programs {
@@ -7,5 +7,7 @@ return scenario {
     [2] = { read(1), wait("50ms"), write(0, 7) },
     [3] = { wait("500us"), write(1, 5) },
   },
-  faults = { duplicate("ASK_READ", nth(1), "100us"), duplicate("ASK_WRITE", nth(1), "100us", { from = 2 }) },
+  faults = {
+    duplicate("ASK_READ", nth(1), "100us"), duplicate("ASK_WRITE", nth(1), "100us", { from = 2 }),
+  },
 }

@@ -451,6 +451,17 @@ Test (explain_processes, a_stopped_process_can_be_the_one_that_frees_a_service) 
     expect_words(AT_GATE("47ms", "true"), "every_request_answered violated", true);
 }
 
+Test (explain_processes, a_server_that_only_times_out_does_not_hide_a_dead_service) {
+    expect_words(
+        "return scenario { nodes = 3, duration = '2s', faults = { at(0, crash(0)) }, run = "
+        "algorithm { name = 'e', provides = 'e', requests = { ASK = {} }, indications = { OK "
+        "= {} }, answers = { ASK = 'OK' }, on_request = { ASK = function() end } } {}, "
+        "expect = { every_request_answered = 'holds' }, processes = { process(1, "
+        "function(p) p:ask('ASK') end), process(2, function(p) p:serve() while true do "
+        "p:sleep('100ms') p:ask('ASK', {}, { timeout = '50ms' }) end end) } }",
+        "every_request_answered violated", true);
+}
+
 Test (explain_processes, a_holder_that_polls_can_need_a_stopped_server) {
     expect_words(
         "local go return scenario { nodes = 3, resources = 2, duration = '12ms', run = "
