@@ -183,9 +183,9 @@ typedef struct processes processes;
 processes *processes_new(world *w, const processes_config *config);
 void processes_free(processes *p); /* NULL is allowed */
 
-/* After drain(), a process that holds no lock stops at its next request. The load is idle if no
- * process on a live node waits for an answer or holds a lock, and no node has a pending request for
- * a lock. */
+/* After drain(), a process stops at its next request, unless it holds a lock, or a holder or one of
+ * the `clients` can need it. The load is idle if no process on a live node waits for an answer or
+ * holds a lock, and no node has a pending request for a lock. */
 client_load *processes_load(processes *p);
 
 /* Kills all live processes with this name, as the signal SIGKILL of POSIX does: they make no

@@ -49,8 +49,7 @@ void process_ask(const processes *self, world *w, uint32_t id)
 {
     process_state *s = process_state_of(self, w);
     process *p = &s->processes[id];
-    const dasim_algorithm *a = world_config_of(w)->stack[p->object].algorithm;
-    if (operation_answers(a, p->call) == 0) {
+    if (!process_asks_for_answer(w, p->object, p->call)) {
         p->wanted_at = world_now(w); /* it has no response time */
         send(self, w, id);
         process_answer(self, w, id, 0);
