@@ -3,6 +3,8 @@
 
 VERSION   := 0.1.0
 BUILD_DIR ?= build
+# One spelling for each object, or make would not find it in the list of its headers.
+override BUILD_DIR := $(patsubst $(CURDIR)/%,%,$(abspath $(BUILD_DIR)))
 PREFIX    ?= /usr/local
 DESTDIR   ?=
 ifeq ($(origin CC),default)
