@@ -43,6 +43,35 @@ bool faults_are_being_answered(const faults *f, uint64_t *answers)
     return are;
 }
 
+int64_t faults_unanswered_since(const faults *f)
+{
+    const fault_state *s = fault_state_of(f, f->world);
+    return s->answers < s->questions ? s->unanswered_since : -1;
+}
+
+bool action_releases_lock(const faults *f, const action *a)
+{
+    return a->kind == ACTION_REQUEST && a->request.op == DASIM_RELEASE &&
+           algorithm_provides(world_config_of(f->world)->stack[a->request.component].algorithm,
+                              DASIM_MUTEX);
+}
+
+/* Other requests that repeat would hide each missing answer, with any `duration`. */
+int faults_left_out_request(const faults *f)
+{
+    const fault_state *s = fault_state_of(f, f->world);
+    for (uint32_t i = 0; i < f->config.fault_count; i++) {
+        const fault *t = &f->config.faults[i];
+        const bool is_own = t->action.kind == ACTION_REQUEST && t->action.request.op >= DASIM_OWN;
+        if (s->progress[i].is_left_out &&
+            (action_releases_lock(f, &t->action) ||
+             (is_own && t->trigger == TRIGGER_AT && s->answers < s->questions))) {
+            return t->line;
+        }
+    }
+    return f->late_release_line;
+}
+
 void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index)
 {
     const kept_request *kept = &g_array_index(f->requests, kept_request, index);
@@ -52,8 +81,11 @@ void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index)
     p->effect = EFFECT_DONE;
     p->made++;
     const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
-    fault_state_of(f, w)->questions += operation_answers(a, r->op) > 0;
-    fault_state_of(f, w)->own_requests += r->op >= DASIM_OWN;
+    fault_state *s = fault_state_of(f, w);
+    if (operation_answers(a, r->op) > 0 && s->questions++ == s->answers) {
+        s->unanswered_since = world_now(w);
+    }
+    s->own_requests += r->op >= DASIM_OWN;
     dasim_access access;
     const void *argument = r->argument;
     if (is_access(w, r->component, r->op, r->size)) {
@@ -105,6 +137,7 @@ void faults_continue(faults *f, const faults *before)
 {
     f->late_repair = before->late_repair;
     f->late_timing = before->late_timing;
+    f->late_release_line = before->late_release_line;
     f->last_prolonging = before->last_prolonging;
     g_array_append_vals(f->action_lines, before->action_lines->data, before->action_lines->len);
     for (guint i = 0; i < before->requests->len; i++) {

@@ -119,6 +119,7 @@ typedef struct fault_state {
     uint64_t first;              /* 1 + faults_first(); 0: nothing has happened yet */
     int64_t last_end;            /* time of the last end so far */
     uint64_t questions, answers; /* requests for which a service of the user has an answer */
+    int64_t unanswered_since;    /* the last of them that was made while none was pending */
     uint64_t own_requests, news; /* all requests to such a service, and its other indications */
     uint64_t stop_record;        /* the last record before the end of the first faults_stop() */
     int64_t stopped_at;          /* the time of that call */
@@ -164,7 +165,8 @@ struct faults {
     GArray *action_lines;   /* action_line */
     planned_end newest_end; /* of fault_end_after(); used only during an action */
     late_action late_repair,
-        late_timing; /* the first that can end an outage, and the first other */
+        late_timing;       /* the first that can end an outage, and the first other */
+    int late_release_line; /* of an act() that would have released a lock after the stop */
     prolonging last_prolonging;
     const action *link_action; /* see faults_link_action() */
     GHashTable *request_index; /* index + 1 by the address of the fault or the argument */
@@ -272,6 +274,7 @@ void fault_elected(faults *f, world *w, const record *r);
 
 /* --------------------------------------------------------------------------- act_requests.c */
 
+bool action_releases_lock(const faults *f, const action *a);
 /* Sets the alarm for a request, if the node is up. */
 void fault_request(const faults *f, world *w, uint32_t node, const client_request *r,
                    fault_progress *p);

@@ -378,7 +378,7 @@ static bool can_need_any_step(const session *s, uint32_t process, process_status
              process_holds_and_waits(s->processes, s->world, process)));
 }
 
-/* A stopped process that can end such a wait; NOBODY: there is none. It probably cannot if the wait
+/* A stopped process that can end such a wait, or that of a request(); NOBODY: there is none. It probably cannot if the wait
  * has lasted for most of the run, and the process is past its first round, and is meant to go on
  * or only repeats the same steps. */
 static uint32_t stopped_before_its_turn(const execution *x)
@@ -386,13 +386,14 @@ static uint32_t stopped_before_its_turn(const execution *x)
     enum { STEPS_OF_ROUND = 10 };
     const session *s = x->session;
     process_status status;
-    int64_t last_wait = -1;
+    int64_t last_wait = faults_unanswered_since(s->faults);
+    const bool request_waits = last_wait >= 0; /* the run does not go on until a sleep ends */
     for (uint32_t i = 0; i < session_process_count(s); i++) {
         last_wait = can_need_any_step(s, i, &status) ? MAX(last_wait, status.since) : last_wait;
     }
     for (uint32_t i = 0; last_wait >= 0 && i < session_process_count(s); i++) {
-        if (process_status_of(s->processes, s->world, i, &status) && status.is_before_call &&
-            status.step == PROCESS_CONTINUES &&
+        if (process_status_of(s->processes, s->world, i, &status) &&
+            (status.is_before_call || request_waits) && status.step == PROCESS_CONTINUES &&
             (last_wait > x->result->stopped_at / 2 || status.steps <= STEPS_OF_ROUND ||
              !(status.cycles || scenario_process_serves(s->scenario, i)))) {
             return i;
@@ -500,6 +501,12 @@ char *execution_why_still_at_work(const execution *x)
         return g_strdup_printf("the act() in line %d came at %s, after faults had stopped, and can "
                                "lead to a repair: set a `duration` that includes it",
                                late.line, duration_format(late.at).text);
+    }
+    const int request = faults_left_out_request(s->faults);
+    if (request > 0) {
+        return g_strdup_printf("the run ended before the request() in line %d, which can end a "
+                               "wait: set a longer `duration`, and give each every() an `until_`",
+                               request);
     }
     char *stopped = why_process_can_matter(x);
     if (stopped) {

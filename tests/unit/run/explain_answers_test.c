@@ -268,3 +268,48 @@ Test (explain_answers, a_final_read_makes_no_response_time_a_guess) {
         "requests = 6, reads = '50%' } }",
         "guessed pairs", false);
 }
+
+#define TWO_ACQUIRE(releases)                                                                      \
+    "local release = function(who) return request(who, 'RELEASE', { resource = 0 }) end "          \
+    "return scenario { nodes = 3, duration = '1s', run = mutex.coordinator {}, faults = { "        \
+    "at('990ms', request(1, 'ACQUIRE', { resource = 0 })), "                                       \
+    "at('995ms', request(2, 'ACQUIRE', { resource = 0 })), " releases " }"
+
+Test (explain_answers, a_release_after_the_duration_can_end_a_wait) {
+    const char *const undecided = "every_request_granted inconclusive";
+    expect_words(TWO_ACQUIRE("}"), "every_request_granted violated", true);
+    expect_words(TWO_ACQUIRE("at('2s', release(1)) }"), undecided, true);
+    expect_words(TWO_ACQUIRE("every('2s', release(1)) }"), undecided, true);
+    expect_words(TWO_ACQUIRE("when({ indication = 'GRANTED' }, each(), { after = '20ms' }, "
+                             "release(self())) }"),
+                 undecided, true);
+    expect_words(TWO_ACQUIRE("}, processes = { process(0, function(p) p:sleep('2s') "
+                             "act(release(1)) end), process(0, function(p) p:sleep('999ms') "
+                             "p:lock(0) p:unlock(0) end) }"),
+                 undecided, true);
+}
+
+/* A service that answers ASK at the next FLUSH. */
+#define BATCHES(keys)                                                                              \
+    "local a = algorithm { name = 'a', provides = 'p', requests = { ASK = {}, FLUSH = {} }, "      \
+    "indications = { OK = {} }, answers = { ASK = 'OK' }, state = { asked = false }, "             \
+    "on_request = { ASK = function(me) me.asked = true end, FLUSH = function(me) "                 \
+    "if me.asked then me.asked = false me:indicate('OK') end end } } "                             \
+    "local function flusher(node) return process(node, function(p) p:serve() while true do "       \
+    "p:sleep('30ms') p:ask('FLUSH') end end) end "                                                 \
+    "return scenario { nodes = 2, duration = '1s', run = a {}, "                                   \
+    "expect = { every_request_answered = 'holds' }, " keys " }"
+
+Test (explain_answers, a_request_can_wait_for_what_the_duration_has_left_out) {
+    const char *const undecided = "every_request_answered inconclusive";
+    const char *const violated = "every_request_answered violated";
+    expect_words(BATCHES("faults = { at('995ms', request(0, 'ASK')) }, processes = { flusher(0) }"),
+                 undecided, true);
+    expect_words(BATCHES("faults = { at('5ms', request(0, 'ASK')) }, processes = { flusher(1) }"),
+                 violated, true);
+    expect_words(BATCHES("faults = { at(0, request(0, 'ASK')), at('2s', request(0, 'FLUSH')) }"),
+                 undecided, true);
+    expect_words(BATCHES(
+                     "faults = { at(0, request(0, 'ASK')), every('9ms', request(1, 'FLUSH')) }"),
+                 violated, true);
+}
