@@ -159,6 +159,13 @@ static void on_record(void *self, const world *w, const record *r)
     diagram_record(t->diagram, w, r, window_selects(&t->seen, w, r));
 }
 
+/* Another figure must not replace the table of an earlier in_flight. */
+static bool needs_table(const plot_job *job)
+{
+    const char *only = arguments_value(job->arguments, "figure");
+    return only == NULL || g_str_equal(only, "in_flight");
+}
+
 static bool open_table(trace_figures *t)
 {
     char *file = g_build_filename(t->job->folder, GNUPLOT_TABLE, NULL);
@@ -189,7 +196,7 @@ static void replay(trace_figures *t, native_trace *trace, world *w)
         complain("no figure was drawn, because the valid part of the trace ends at %s",
                  duration_format(ended_at).text);
         t->job->status = EXIT_FILE;
-    } else if (!writing_close(&t->in_flight)) {
+    } else if (needs_table(t->job) && !writing_close(&t->in_flight)) {
         t->job->status = EXIT_FILE;
     }
     t->seen.until = MIN(t->seen.until,
