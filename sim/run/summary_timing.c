@@ -272,6 +272,21 @@ static void keep_worst(const timing *t, const clock_history *h, int64_t at, wron
     }
 }
 
+/* Finds the timeout that has expired on c->node, and that its clock has shortened most. */
+static bool find_short_timeout(const timing *t, const breaches *b, moment_of_run until,
+                               wrong_clock *c)
+{
+    const GArray *all = breaches_timeouts(b, t->component);
+    c->error = 0;
+    for (guint i = all ? all->len : 0; i-- > 0;) {
+        const expired_timeout *each = &g_array_index(all, expired_timeout, i);
+        if (each->node == c->node && each->end.record <= until.record && each->end.at <= until.at) {
+            keep_worst(t, breaches_clocks(b), each->end.at, c);
+        }
+    }
+    return c->error > 0 && c->length < c->timeout;
+}
+
 /* Finds the timeout that the clock of c->node has changed most, at the times that matter: at the
  * violation, or when a timeout of any node expired. Of similar ones, the latest counts. */
 static bool find_wrong_timeout(const timing *t, const breaches *b, moment_of_run until,
@@ -300,6 +315,20 @@ static bool find_wrong_timeout(const timing *t, const breaches *b, moment_of_run
         }
     }
     return c->error > 0;
+}
+
+/* If the component reads no clock, a fast clock matters only through the timers of its own node
+ * that have expired. A slow one matters when those of other nodes expire. */
+static bool find_effect(const timing *t, const run_result *r, moment_of_run until, wrong_clock *c)
+{
+    const GArray *all = breaches_timeouts(r->breaches, t->component);
+    const bool knows_all =
+        all && all->len > 0 && g_array_index(all, expired_timeout, all->len - 1).end.at < INT64_MAX;
+    if (!knows_all || world_has_read_clock(r->world, t->component)) {
+        return find_wrong_timeout(t, r->breaches, until, c);
+    }
+    return find_short_timeout(t, r->breaches, until, c) ||
+           (find_wrong_timeout(t, r->breaches, until, c) && c->length > c->timeout);
 }
 
 /* Is the clock wrong enough at any time? This saves the search for most clocks of a large run. */
@@ -393,8 +422,7 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
                            adds_to_latest_losses(t, r->breaches, suspicions, &c);
         if (c.fits_suspicion ||
             (breaches_was_involved(r->breaches, r->world, c.node, until.record) &&
-             can_be_wrong(&of_node, h, c.node) &&
-             find_wrong_timeout(&of_node, r->breaches, end, &c))) {
+             can_be_wrong(&of_node, h, c.node) && find_effect(&of_node, r, end, &c))) {
             c.is_unlikely = c.length > c.timeout && t->drift < 0 && t->interval == 0;
             c.fits_lease = fits_lease(t, r, end, &c);
             g_array_append_val(all, c);

@@ -334,3 +334,13 @@ Test (explain_clocks, a_drift_that_begins_during_a_lease_lengthens_only_its_rest
                  "at('900ms', set_drift(1, '-50%')) } }",
                  "lengthens a timeout of 1.00 s to about 1.1", true);
 }
+
+Test (explain_clocks, a_fast_clock_counts_only_with_a_timeout_of_its_node) {
+    const char *text =
+        "return scenario { nodes = 4, run = election.bully { timeout = '12ms' }, duration = '1s', "
+        "links = { latency = '5ms' }, expect = { one_leader_per_term = 'holds' }, faults = { "
+        "at(0, set_drift(0, '25%')), at('10ms', crash(3)), at('100ms', elect(0)), "
+        "at('20ms', set_drift(1, '50%', { lasts = '86ms' })), at('110ms', set_drift(0, '50%')) } }";
+    expect_words(text, "the fast clock of node 0 shortens a timeout of 12.0 ms to 9.60 ms", true);
+    expect_words(text, "clock of node 1", false);
+}
