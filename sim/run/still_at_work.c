@@ -159,6 +159,43 @@ static bool log_lacks_leader(const world *w)
     return false;
 }
 
+/* The field with this name of `fields`, which describe `data`; -1: there is none. */
+static int64_t value_named(const world *w, const dasim_field *fields, const void *data,
+                           const char *name)
+{
+    const world_config *c = world_config_of(w);
+    const dasim_field *f = field_named(fields, name);
+    return f ? field_value(data, f,
+                           field_offset(fields, (uint32_t)(f - fields), c->nodes, c->resources), 0)
+             : -1;
+}
+
+/* Has each node that the leader reaches committed all entries of the leader? */
+static bool log_is_complete(const world *w, uint32_t component)
+{
+    const dasim_algorithm *a = world_config_of(w)->stack[component].algorithm;
+    const uint32_t leader = find_leader(w, component, can_vote);
+    const int64_t length =
+        leader == NOBODY ? -1
+                         : value_named(w, a->stable, world_stable(w, leader, component), "length");
+    bool is = length >= 0;
+    for (uint32_t node = 0; is && node < world_nodes(w); node++) {
+        is = !is_active(w, node) || !are_connected(w, leader, node) ||
+             value_named(w, a->state, world_state(w, node, component), "committed") == length;
+    }
+    return is;
+}
+
+static bool logs_are_complete(const world *w)
+{
+    const uint32_t logs = stack_providers(world_config_of(w), LOG_SERVICE_NAME);
+    bool are = true;
+    for (uint32_t i = 0; are && logs >> i != 0; i++) {
+        are = !(logs >> i & 1) || log_is_complete(w, i);
+    }
+    return are;
+}
+
 /* If a log serves only as the election of another component, no client waits for its entries. */
 static bool log_only_elects(const world *w)
 {
@@ -378,9 +415,9 @@ static bool can_need_any_step(const session *s, uint32_t process, process_status
              process_holds_and_waits(s->processes, s->world, process)));
 }
 
-/* A stopped process that can end such a wait, or that of a request(); NOBODY: there is none. It probably cannot if the wait
- * has lasted for most of the run, and the process is past its first round, and is meant to go on
- * or only repeats the same steps. */
+/* A stopped process that can end such a wait, or that of a request(); NOBODY: there is none. It
+ * probably cannot if the wait has lasted for most of the run, and the process is past its first
+ * round, and is meant to go on or only repeats the same steps. */
 static uint32_t stopped_before_its_turn(const execution *x)
 {
     enum { STEPS_OF_ROUND = 10 };
@@ -525,7 +562,8 @@ char *execution_why_still_at_work(const execution *x)
                          "random timeouts still expire and can start an election, and a majority "
                          "is connected: set `settle` to the time that elections may take");
     }
-    if (can_catch_up(x) && (log_lacks_leader(s->world) || !log_only_elects(s->world))) {
+    if (can_catch_up(x) && (log_lacks_leader(s->world) ||
+                            (!log_only_elects(s->world) && !logs_are_complete(s->world)))) {
         return g_strdup(log_lacks_leader(s->world)
                             ? "clients wait, and the log has no leader: set `settle` to the time "
                               "that its elections may take"

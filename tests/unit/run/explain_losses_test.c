@@ -472,3 +472,16 @@ Test (explain_losses, a_grant_is_progress_even_if_its_entry_is_never_completed) 
         "'5ms' }, faults = { when('GRANT', nth(1), crash(receiver())) } }",
         "no client has made progress since 100 s", true);
 }
+
+/* With these seeds, a heartbeat is in flight at the end. */
+Test (explain_losses, no_node_catches_up_with_a_log_that_all_have_committed) {
+    for (uint64_t seed = 20; seed <= 22; seed++) {
+        outcome o = perform("return scenario { nodes = 3, run = memory.replicated { log = log.raft "
+                            "{ repeat_every = 0 } }, links = { latency = uniform('1ms', '8ms') }, "
+                            "workload = memory_clients { think = '10ms', accesses = 50, writes = "
+                            "'50%' }, faults = { drop('COMMAND', nth(3)) } }",
+                            seed, NULL);
+        cr_expect_eq(verdict_of(&o, "every_access_completed")->finding.verdict, VERDICT_VIOLATED);
+        outcome_clear(&o);
+    }
+}
