@@ -158,6 +158,13 @@ static const char *mark_doubtful(process_graph *g)
         return "; this has lasted for most of the run, which does not show whether the algorithm "
                "will still answer";
     }
+    g->lacks_room = true;
+    const guint writers = mark_stuck_servers(g);
+    g->lacks_room = false;
+    if (writers > 0) {
+        return "; no process that continues can make room, but the run ended before a planned "
+               "fault, a message or a timer: set a longer `duration` or `settle`";
+    }
     g->keeps_trying = true;
     if (mark_stuck_servers(g) == 0) {
         return mark_servers_in_old_cycles(g) > 0 ? "; for most of the run, each of them has held a "

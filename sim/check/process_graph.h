@@ -85,6 +85,7 @@ typedef struct process_graph {
     bool keeps_trying; /* assume that a server which tries a lock again never gives up */
     bool keeps_waiting;    /* assume that no later event ends a wait of a server for an algorithm
                             * that has lasted for the second half of the run */
+    bool lacks_room;       /* assume that no pending message or timer makes room for a server */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_incomplete;    /* after an interrupt, the blockers of a process were left out */
     bool is_final;         /* a node that is paused now is never resumed */

@@ -188,6 +188,7 @@ static bool has_future(const process_graph *g, const process *p)
 {
     bool is_open = p->body.awaits == AWAITS_RESOURCE || p->body.awaits == AWAITS_SERVICE ||
                    (waits_for_any(p) && p->blocked.scope == BLOCKED_BY_ANY);
+    is_open &= !(g->lacks_room && p->body.serves && p->blocked.needs_room);
     return is_open && (g->ignores_pauses || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT)));
 }
 

@@ -9,7 +9,8 @@
  * - No process of the node has tried to take a lock, or has waited with a timeout. The answer to
  *   such a call shows whether the lock is free.
  * - Another process that waits for the lock gets it or is woken within one period, because queues
- *   are first come, first served. Until then it does not count as waiting.
+ *   are first come, first served. Until then it does not count as waiting. But readers of a file
+ *   pass a writer. If several loops share locks, all can leave them together at any later time.
  *
  * A semaphore that is used in this way counts as a lock. A server is meant to go on, so the run
  * must not end because of its loop.
@@ -59,6 +60,7 @@ void polling_begin_step(const processes *self, world *w, uint32_t id, const oper
     bool posts = o->kind == OPERATION_CALL && o->call == DASIM_POST;
     process_polling *now = &s->processes[id].loop.polling;
     now->is_plain = (waits || posts) && o->size == 0 && !(o->flags & DASIM_WAIT_AGAIN);
+    now->has_shared |= waits && o->flags & DASIM_WAIT_SHARED;
     if (waits && now->depth < POLLING_LOCKS_MAX) {
         now->names[now->depth] = process_name_checksum(o->name, SIZE_MAX);
     }
@@ -100,7 +102,7 @@ bool polling_can_wake(const processes *self, const world *w, uint32_t id)
 {
     const process_state *s = process_state_of(self, w);
     const process *waiting = &s->processes[id];
-    uint32_t i = 0, other;
+    uint32_t i = 0, other, readers = 0;
     if (waiting->kind != OPERATION_CALL || waiting->call != DASIM_WAIT ||
         !processes_repeat(self, w)) {
         return false;
@@ -109,8 +111,11 @@ bool polling_can_wake(const processes *self, const world *w, uint32_t id)
     while ((other = process_next(self, s, node, &i)) != NOBODY) {
         const process_loop *l = &s->processes[other].loop;
         bool has_had_period = l->looks.began - l->looks.lasts > waiting->attempted;
-        if (l->polling.returns == RETURNS_MIN && !has_had_period &&
-            process_repeats(self, w, other)) {
+        if (l->polling.returns < RETURNS_MIN || !process_repeats(self, w, other)) {
+            continue;
+        }
+        readers += l->polling.has_shared;
+        if (!has_had_period || readers > 1) {
             return true;
         }
     }

@@ -99,27 +99,33 @@ bool progress_watch_sees_loop(const session *s)
 }
 
 /* All clients that have not ended are meant to go on. A longer run would not end them, so it is not
- * needed for a verdict. `may_wait`: also if they wait for a service. */
+ * needed for a verdict. `may_wait`: also if they wait for a service, and not only for a moment. */
 static bool only_servers_are_left(const session *s, bool may_wait)
 {
-    if (s->processes == NULL || (!may_wait && processes_await_grant(s->processes, s->world))) {
+    if (s->processes == NULL) {
         return false;
     }
-    bool only = true;
+    const int64_t recently = session_recently(s);
+    bool only = true, grant_is_due = false;
     for (uint32_t i = 0; only && i < s->load_count; i++) {
         const load_counts *counts = world_driver_state(s->world, s->loads[i]->driver);
         only = s->loads[i] == processes_load(s->processes) || counts->unfinished == 0;
     }
     for (uint32_t i = 0; only && i < session_process_count(s); i++) {
         process_status status;
-        only = !process_status_of(s->processes, s->world, i, &status) ||
-               status.step == PROCESS_ENDED ||
-               ((scenario_process_serves(s->scenario, i) || status.is_of_round) &&
-                (may_wait || status.step == PROCESS_CONTINUES || status.kind == OPERATION_CALL ||
-                 status.kind == OPERATION_SLEEP || status.kind == OPERATION_FORK ||
-                 status.kind == OPERATION_AWAIT));
+        if (!process_status_of(s->processes, s->world, i, &status) ||
+            status.step == PROCESS_ENDED) {
+            continue;
+        }
+        const bool has_just_asked =
+            status.kind == OPERATION_LOCK && !status.has_timeout && status.since > recently;
+        grant_is_due |= has_just_asked;
+        only = (scenario_process_serves(s->scenario, i) || status.is_of_round) &&
+               (may_wait || has_just_asked || status.step == PROCESS_CONTINUES ||
+                status.kind == OPERATION_CALL || status.kind == OPERATION_SLEEP ||
+                status.kind == OPERATION_FORK || status.kind == OPERATION_AWAIT);
     }
-    return only;
+    return only && (may_wait || grant_is_due || !processes_await_grant(s->processes, s->world));
 }
 
 bool progress_watch_leaves_servers(const progress_watch *p, const session *s)

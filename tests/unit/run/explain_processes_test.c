@@ -524,3 +524,35 @@ Test (explain_processes, a_server_finishes_the_jobs_of_clients_that_wait_at_the_
                  "every_request_answered inconclusive", true);
     expect_words(WITH_WORKER("job.who == 1"), "every_request_answered violated", true);
 }
+
+Test (explain_processes, readers_that_overlap_can_still_let_a_writer_in) {
+#define READERS(keys)                                                                              \
+    "local function open(p) return p:attach('db', 'rw', { file = true }) end "                     \
+    "local function reader(hold) return process(0, function(p) local f = open(p) repeat "          \
+    "p:flock(f, 'shared') local value = p:read(f, 0) p:sleep(hold) p:flock(f, 'unlock') "          \
+    "p:sleep('1us') until value == 1 end) end return scenario { nodes = 1, preempt = false, "      \
+    "run = channel.shared_memory {}, processes = { reader('10ms'), reader('7ms'), "                \
+    "process(0, function(p) local f = open(p) p:sleep('1ms') p:flock(f, 'exclusive') "             \
+    "p:write(f, 0, 1) p:flock(f, 'unlock') end) }, " keys " }"
+    expect_words(READERS(""), "every_process_ends violated", false);
+    expect_words(READERS("duration = '100s'"), "every_process_ends holds", true);
+}
+
+Test (explain_processes, a_short_settle_does_not_hide_servers_that_wait_for_room) {
+    expect_words("local function write(p, s) while true do p:write(s, ('x'):rep(30000)) end end "
+                 "local function open(p) p:serve() return p:socket('internet', 'stream') end "
+                 "return scenario { nodes = 2, duration = '10s', settle = '60s', run = "
+                 "channel.socket { transport = transport.sliding_window {} }, processes = { "
+                 "process(0, function(p) local s = open(p) p:bind(s, 80) p:listen(s, 1) "
+                 "write(p, (p:accept(s))) end), process(1, function(p) local s = open(p) "
+                 "p:connect(s, 0, 80) write(p, s) end) } }",
+                 "every_process_ends inconclusive", true);
+}
+
+Test (explain_processes, a_server_that_has_just_asked_for_a_lock_is_not_blocked) {
+    expect_words("return scenario { nodes = 3, run = mutex.lamport {}, settle = '1s', workload = "
+                 "lock_clients { clients = { 1, 2 }, entries = 4, hold = '5ms' }, processes = { "
+                 "process(0, function(p) p:serve() while true do p:lock(0) p:sleep('100ms') "
+                 "p:unlock(0) p:sleep('1ms') end end) } }",
+                 "only processes that have called p:serve() are left", true);
+}
