@@ -242,7 +242,8 @@ static int64_t start_of(border_run *r, const scenario *s)
         }
         return MAX(number, 0);
     }
-    complain("--for %s: the scenario has no param(\"%s\", ...)", r->name, r->name);
+    complain("--for %s: the scenario has no param(\"%s\", ...) that it calls before the run",
+             r->name, r->name);
     return 0;
 }
 

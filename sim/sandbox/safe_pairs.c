@@ -305,6 +305,8 @@ static void speed_up_loop(lua_State *lua)
 static int next(lua_State *lua)
 {
     luaL_checkany(lua, 1);
+    if (lua_gettop(lua) == 1 && lua_isuserdata(lua, 1))
+        luaL_callmeta(lua, 1, SANDBOX_CHECK_NEXT);
     lua_settop(lua, 2); /* 1 the table, 2 the last key, 3 the best so far */
     if (lua_isuserdata(lua, 1) && luaL_getmetafield(lua, 1, "__pairs") != LUA_TNIL)
         return next_by_pairs(lua);

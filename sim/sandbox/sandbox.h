@@ -143,6 +143,8 @@ void sandbox_open_pairs(lua_State *lua, int index);
 /* A metamethod that functions call first if they take a value for a list that begins at 1. It gets
  * the value and the name of the function, such as "table.insert", and can raise an error. */
 #define SANDBOX_CHECK_LIST "__check_list"
+/* A metamethod of a userdata that next() calls first if it has no key. It can raise an error. */
+#define SANDBOX_CHECK_NEXT "__check_next"
 /* Hides the metatable on top of the stack from scripts. rawset() refuses tables that have it. */
 void sandbox_protect(lua_State *lua);
 /* Is the table constant, or does it have such a metatable? */

@@ -306,6 +306,18 @@ bool param_push_set(lua_State *L, const char *name, const char *fallback, const 
     return true;
 }
 
+/* Does the text contain param("NAME"? */
+static bool calls_param(const source *text, const char *name)
+{
+    bool calls = false;
+    for (const char *mark = "\"'"; *mark && !calls; mark++) {
+        char *call = g_strdup_printf("param(%c%s%c", *mark, name, *mark);
+        calls = strstr(text->text, call) != NULL;
+        g_free(call);
+    }
+    return calls;
+}
+
 bool params_check(const script *s, GError **error)
 {
     const GArray *params = s->out->params;
@@ -322,12 +334,17 @@ bool params_check(const script *s, GError **error)
         char found[128], hint[96];
         const bool is_seed = g_str_equal(unknown, "seed") || g_str_equal(unknown, "seeds");
         char *list = g_strjoinv(", ", (char **)(void *)names);
+        const bool is_called = calls_param(&s->text, unknown);
         g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
                     "%s: --set: unknown parameter %s; the scenario has %s%.300s%s", s->out->file,
                     quote(unknown, strlen(unknown), found),
-                    params->len ? "" : "no parameters; param(NAME, DEFAULT) makes one", list,
-                    is_seed ? "; for the seed, use --seed, or --seeds in a sweep"
-                            : did_you_mean(unknown, names, hint));
+                    params->len ? ""
+                    : is_called ? "no parameters"
+                                : "no parameters; param(NAME, DEFAULT) makes one",
+                    list,
+                    is_called ? "; its param() was not called while the file was loaded"
+                    : is_seed ? "; for the seed, use --seed, or --seeds in a sweep"
+                              : did_you_mean(unknown, names, hint));
         g_free(list);
     }
     g_free(names);

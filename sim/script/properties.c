@@ -16,6 +16,7 @@
  * With `at = "any"`, it is an invariant (invariants.h). In a run, run/reach.c says when an event
  * has ended; in a search, each state is such an end; for a trace, see has_event_ended().
  */
+#include "sandbox/lua_tokens.h"
 #include "sandbox/sandbox.h"
 #include "script/data_search.h"
 #include "script/history.h"
@@ -437,6 +438,11 @@ static guint check_name(lua_State *L, const char *name, const location *p)
     guint index = 0;
     if (!is_name(name)) {
         fail_value(L, 1, p, "", "a name of small letters, digits and _, for example \"agreement\"");
+    }
+    if (is_lua_keyword(name)) {
+        fail_at(L, location_line(L, p),
+                "'%s' is a keyword of Lua, so it cannot be a key of `expect`; choose another name",
+                name);
     }
     while (all->pdata[index] && strcmp(((const property *)all->pdata[index])->name, name) < 0) {
         index++;

@@ -3,7 +3,8 @@
  * none, it finds one that gives a node an uplink or a downlink which one of its links does not use.
  *
  * A loop often describes many links, and later entries make exceptions. So the rules that have the
- * same line and the same keys count as one call, which is used if any of its rules applies.
+ * same line, the same keys and as many any() count as one call, which is used if any of its rules
+ * applies.
  */
 #include "script/replaced_links.h"
 
@@ -34,14 +35,15 @@ static uint64_t ends_key(uint32_t from, uint32_t to)
     return (uint64_t)(from + 1) << 32 | (to + 1);
 }
 
-static uint64_t call_key(rule_origin origin)
+static uint64_t call_key(const rule_search *s, uint32_t rule)
 {
-    return (uint64_t)origin.line << 32 | origin.keys;
+    const uint64_t open_ends = (s->rules[rule].from == NOBODY) + (s->rules[rule].to == NOBODY);
+    return ((uint64_t)s->origins[rule].line << 2 | open_ends) << 31 | s->origins[rule].keys;
 }
 
 static bool is_used(const rule_search *s, uint32_t rule)
 {
-    return map_find(&s->used, call_key(s->origins[rule])) != NULL;
+    return map_find(&s->used, call_key(s, rule)) != NULL;
 }
 
 /* The key of the rate that all links of the rule share; LINK_KEYS: it has none. */
@@ -77,7 +79,7 @@ static void visit_link(rule_search *s, uint32_t from, uint32_t to)
         }
     }
     if (applied > 0) {
-        map_at(&s->used, call_key(s->origins[applied - 1]));
+        map_at(&s->used, call_key(s, applied - 1));
     }
 }
 

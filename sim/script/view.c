@@ -505,6 +505,13 @@ static void prepare_moves(lua_State *L, shape *s, uint64_t values)
     s->moves_mask = count - 1;
 }
 
+static int refuse_test_for_empty(lua_State *L)
+{
+    fail_at(L, line_of_caller(L),
+            "next() always finds an entry of this field, even if all are false or 0; to test that "
+            "none is set, write :count() == 0");
+}
+
 /* `values`: how many of this shape a block has. */
 static void prepare(lua_State *L, shape *s, const blocks *current, uint64_t values)
 {
@@ -555,6 +562,8 @@ static void prepare(lua_State *L, shape *s, const blocks *current, uint64_t valu
         lua_setfield(L, -2, "__le");
         lua_pushcfunction(L, value_refuse_as_list);
         lua_setfield(L, -2, SANDBOX_CHECK_LIST);
+        lua_pushcfunction(L, refuse_test_for_empty);
+        lua_setfield(L, -2, SANDBOX_CHECK_NEXT);
     }
     lua_pushcfunction(L, is_equal);
     lua_setfield(L, -2, "__eq");

@@ -462,3 +462,13 @@ Test (explain_mistakes, the_lengths_of_the_lists_of_a_per_node_are_indexed_by_no
 Test (explain_mistakes, a_node_of_run_is_no_index) {
     expect_words(TREE("node.chan_count[node] == 1", ""), "use the ID of the node", true);
 }
+
+Test (explain_mistakes, next_is_no_test_for_an_empty_per_node) {
+#define AT_BOOT(code)                                                                              \
+    "return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a', provides = 'p', " \
+    "state = { set = per_node(false), queue = list(2, 0) }, on_boot = function(me) " code          \
+    " end } {} }"
+    expect_words(AT_BOOT("assert(next(me.set) == nil)"), "write :count() == 0", true);
+    expect_words(AT_BOOT("assert(next(me.queue) == nil) for _ in next, me.set do end"),
+                 "no events are left", true);
+}

@@ -286,6 +286,9 @@ Test (network, an_entry_that_later_ones_replace_for_all_its_links_gets_a_remark)
                                 "for a link applies, here link(any(), 0) in line 1;";
     static const char *const cases[][2] = {
         {HEARTBEATS(2) UP_AND_DOWN, words},
+        {HEARTBEATS(
+             2) "links = { link(0, 1, { latency = '5ms' }), link(0, any(), { latency = '2ms' }) }",
+         "link(0, 1) in line 1 applies to no link"},
         {HEARTBEATS(4) "topology = star(), routing = 'shortest', " UP_AND_DOWN, words},
         {HEARTBEATS(3) UP_AND_DOWN,
          "link(1, any()) in line 1 sets `uplink`, but not all its links use it: only the last "
