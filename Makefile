@@ -3,8 +3,6 @@
 
 VERSION   := 0.1.0
 BUILD_DIR ?= build
-# One spelling for each object, or make would not find it in the list of its headers.
-override BUILD_DIR := $(patsubst $(CURDIR)/%,%,$(abspath $(BUILD_DIR)))
 PREFIX    ?= /usr/local
 DESTDIR   ?=
 ifeq ($(origin CC),default)
@@ -76,11 +74,14 @@ WARNINGS := -Wall -Wextra -Wno-missing-field-initializers -Wshadow -Wstrict-prot
             -Wmissing-prototypes $(if $(WERROR),-Werror)
 INSTRUMENTS := $(if $(SANITIZE),-fsanitize=$(SANITIZE) -fno-sanitize-recover=all \
                    -fno-omit-frame-pointer) $(if $(COVERAGE),--coverage -fprofile-update=atomic)
+# The list of the headers of an object names it by the variable: BUILD_DIR can be absolute in one
+# call of make, and relative in the next.
+DEPEND = -MMD -MP -MT $(patsubst $(BUILD_DIR)/%,\$${BUILD_DIR}/%,$@)
 # No contraction of a*b+c: results must not depend on the processor. No vectors for the members of
 # structures: to put them together takes longer than to store them one by one. Each function begins
 # a cache line: otherwise a change in one function moves the others, and the speed by up to 3 %.
-COMMON := -std=gnu17 $(WARNINGS) $(CFLAGS) -ffp-contract=off -fno-tree-slp-vectorize \
-          -falign-functions=64 $(INSTRUMENTS) -MMD -MP -Iinclude
+COMMON = -std=gnu17 $(WARNINGS) $(CFLAGS) -ffp-contract=off -fno-tree-slp-vectorize \
+         -falign-functions=64 $(INSTRUMENTS) $(DEPEND) -Iinclude
 HOST_CFLAGS = $(COMMON) -Isim -DDASIM_VERSION='"$(VERSION)"' \
     $(if $(strip $(INSTRUMENTS)),-DDASIM_INSTRUMENTED) $(HASH_CFLAGS) \
     $(if $(filter $(MAIN),$<),-include $(BUILD_DIR)/commit.h) \
@@ -396,7 +397,7 @@ $(FOREIGN_LAST): $(call object,$(FOREIGN_END))
 $(call object,$(FOREIGN_SOURCES) $(FOREIGN_END)): $(BUILD_DIR)/obj/%.o: %.c $(STAMP)
 	$(call say,CC,$<)
 	@mkdir -p $(@D)
-	$(Q)$(CC) -std=gnu17 $(WARNINGS) -O2 -fno-builtin -ffp-contract=off -MMD -MP $(MODULE_CFLAGS) -Iinclude -Isim \
+	$(Q)$(CC) -std=gnu17 $(WARNINGS) -O2 -fno-builtin -ffp-contract=off $(DEPEND) $(MODULE_CFLAGS) -Iinclude -Isim \
 	    -fno-optimize-sibling-calls -c -o $@ $<
 
 # The compiler must not turn the loop of memcpy into a call of memcpy. Never instrumented: it goes
@@ -404,7 +405,7 @@ $(call object,$(FOREIGN_SOURCES) $(FOREIGN_END)): $(BUILD_DIR)/obj/%.o: %.c $(ST
 $(call object,$(MODULE_SOURCES)): $(BUILD_DIR)/obj/%.o: %.c $(STAMP)
 	$(call say,CC,$<)
 	@mkdir -p $(@D)
-	$(Q)$(CC) -std=gnu17 $(WARNINGS) -O2 -fno-builtin -ffreestanding -MMD -MP -Isim \
+	$(Q)$(CC) -std=gnu17 $(WARNINGS) -O2 -fno-builtin -ffreestanding $(DEPEND) -Isim \
 	    $(call accepts,-fno-tree-loop-distribute-patterns) $(MODULE_CFLAGS) -c -o $@ $<
 
 $(BUILD_DIR)/obj/algorithms/%.o: algorithms/%.c $(STAMP)
