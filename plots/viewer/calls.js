@@ -65,6 +65,9 @@ function recordToldAt(run, index) {
 /* A process is woken, or then attempts its call again. The call is still in progress. */
 const isWake = (run, index) => run.what[run.whatOf[index]].label === 'WAKE';
 
+const isKill = (run, index) =>
+    run.kind[index] === KIND.NOTE && /: killed by SIG[A-Z]+$/.test(bodyOf(run, index));
+
 /* A child starts, or a p:wait() for a child begins or ends. It is no call to a channel. */
 const isAboutChild = (run, index) => run.kind[index] === KIND.CLIENT &&
     ['WAITS_FOR_CHILD', 'JOINS', 'TIMES_OUT', 'FORKED'].includes(run.what[run.whatOf[index]].label);
@@ -151,6 +154,7 @@ const callOf = (run, index) => run.calls.get(index);
  * The objects of all nodes after a record. system.processes: "node,process" -> { node, process, files, call, condition,
  * hasEnded }; files: fileKey() -> { reads, writes } or { object, isLocked }, which all copies of a descriptor share;
  * call: the index of the call in which it waits; waitsForChild: it is in p:wait();
+ * forkedAt: of a child, the index of the last request FORK for it;
  * condition: for which it waits, or null. system.objects: list of { kind, node, name, isLost, ... }, also
  * those that were lost in a crash:
  *   pipe       chunks: [{ text, size, isWhole }], bytes. isWhole: the text has all bytes.
@@ -209,6 +213,8 @@ function advance(run, system, index) {
         } else if (isAboutChild(run, i)) {
             const { label } = run.what[run.whatOf[i]];
             processOfField(run, system, i).waitsForChild = label === 'WAITS_FOR_CHILD';
+        } else if (isKill(run, i) && processOfNote(run, i) >= 0) { /* without calls, no EXIT */
+            processIn(system, run.node[i], processOfNote(run, i)).hasEnded = true;
         } else if (run.kind[i] === KIND.CRASH) {
             crashNode(system, run.node[i], run.what[run.whatOf[i]].label === 'STABLE_LOST');
         }
@@ -383,12 +389,13 @@ function beginCall(run, system, call, index) {
     if (call.name === 'EXIT') {
         endProcess(run, system, process, index);
     } else if (call.name === 'FORK') {
-        reuseIndex(system, processIn(system, call.node, call.value));
+        reuseIndex(system, processIn(system, call.node, call.value), index);
     } else if (call.name === 'OUTPUT' && file?.writes && !call.address) {
         beginWrite(run, file.writes, call, index);
     } else if (call.name === 'INPUT' && file && call.hasWaited) {
         setCount(file.reads, 0);
-    } else if (isAccess(call) && file?.object && !file.object.words.has(call.word)) {
+    } else if (isAccess(call) && file?.object && !file.object.words.has(call.word) &&
+        !(call.partner >= 0 && isFailure(run.calls.get(call.partner)))) {
         file.object.words.set(call.word, 0);
     } else if (call.flags >= CALL_CANCEL) {
         leaveCondition(process); /* a timeout */
@@ -427,7 +434,8 @@ const locksOf = (system, { node, process }) => system.objects.filter((object) =>
     object.owners.includes(process));
 
 /* A new child gets the index of one that has ended, but not its locks: they stay locked. */
-function reuseIndex(system, child) {
+function reuseIndex(system, child, index) {
+    child.forkedAt = index;
     if (child.hasEnded) {
         locksOf(system, child).forEach((lock) => { lock.owners = []; });
         child.hasEnded = false;

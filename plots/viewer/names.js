@@ -89,11 +89,13 @@ function nameOfAwaitedChild(run, node, process, index) {
 }
 
 /* The name of the child that starts after the record. */
-function nameOfChild(run, node, process, index) {
+function labelOfChild(run, node, process, index) {
     const names = run.processNames.get(`${node},${process}`);
-    const name = names?.find(({ since }) => since >= run.number[index])?.name;
-    return distinctName(run, node, process, name ?? `process ${process}`);
+    return names?.find(({ since }) => since >= run.number[index])?.name ?? `process ${process}`;
 }
+
+const nameOfChild = (run, node, process, index) =>
+    distinctName(run, node, process, labelOfChild(run, node, process, index));
 
 /* The name of the process that is the client of a lock. NULL: it is the only one of its node, and the scenario gives it no name. */
 function nameOfClient(run, { node, client, since }, nameOf = processInSentence) {

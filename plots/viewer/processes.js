@@ -259,11 +259,18 @@ function hasEndedInCrash(run, node, process, index) {
         : !isPartOfRun(run) && lastSignsOfLife(run).get(key) <= crash.to);
 }
 
+/* A process that has made no call ends without a record. A whole run lists its processes at its
+ * end, unless all have ended. */
+const allHaveEnded = (run, index) => index === run.count - 1 && run.at[index] >= run.about.ended &&
+    !isPartOfRun(run) && lastSteps(run).size === 0 && run.about.verdicts.some(
+    ({ property, verdict }) => property === 'every_process_ends' && verdict === 'holds');
+
 function drawProcess(pen, run, area, process, state, isBad, index) {
     const { x, y, radius, nameY } = area.places.get(process), { size } = area, call = state && state.call >= 0 ? run.calls.get(state.call) : null;
     const last = lastSteps(run).get(`${area.node},${process}`);
     const step = run.at[index] >= last?.since && !callsAgain(run, area.node, process, index) ? last.step : '';
-    const isNodeDown = isDown(run, area.node, index), hasEnded = isNodeDown || step === 'ENDED' || (state ? state.hasEnded : hasEndedInCrash(run, area.node, process, index));
+    const isNodeDown = isDown(run, area.node, index), hasEnded = isNodeDown || step === 'ENDED' || allHaveEnded(run, index) ||
+        (state ? state.hasEnded : hasEndedInCrash(run, area.node, process, index));
     const word = isNodeDown ? 'down' : hasEnded ? 'has ended' : isUndecided(call, index) ? ''
         : (call && wordOfCall(call)) || (step === 'WAITS' || state?.waitsForChild ? 'waits' : '');
     pen.fillStyle = hasEnded ? colours.panel : word ? colours.wait : colours.paper;
@@ -277,7 +284,9 @@ function drawProcess(pen, run, area, process, state, isBad, index) {
         pen.font = font(0.85 * size);
         write(pen, word, x, y, hasEnded ? colours.muted : '#1b1f24', font(0.85 * size * Math.min(1, 1.8 * radius / pen.measureText(word).width)), 'center');
     }
-    writeClear(pen, nameOfProcess(run, area.node, process, index), x, nameY, colours.ink, size, '650');
+    const name = state?.forkedAt >= 0 ? labelOfChild(run, area.node, process, state.forkedAt)
+        : nameOfProcess(run, area.node, process, index);
+    writeClear(pen, name, x, nameY, colours.ink, size, '650');
 }
 
 /* ------------------------------------------------------------------------------------- arrows */

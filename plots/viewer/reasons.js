@@ -273,13 +273,13 @@ function usualOnLink(run, m) {
 /* Other links say nothing about this one, so a message is never called delayed if its usual latency is unknown. */
 const isDelayed = (run, m, latency) => usualOnLink(run, m) > 0 && latency > usualOnLink(run, m) * LATE;
 
-const isDiskFault = (run, i) => run.kind[i] === KIND.NOTE && bodyOf(run, i).startsWith('the disk has a fault');
+const isDiskFault = (run, i) => run.kind[i] === KIND.NOTE && /^the disk (has a fault|is full: )/.test(bodyOf(run, i));
 
 /* Was the disk of the sender so slow when the message was sent that a few syncs explain its latency? */
 function hasSlowSender(run, m, latency) {
     const SYNCS_MAX = 4, sent = run.messageSend[m], from = run.node[sent];
     const note = run.events.subarray(run.eventStart[from], run.eventStart[from] + run.ordinal[sent])
-        .findLast((i) => run.kind[i] === KIND.NOTE && bodyOf(run, i).startsWith('the disk '));
+        .findLast((i) => run.kind[i] === KIND.NOTE && /^the disk (has a fault|is full|works)/.test(bodyOf(run, i)));
     const [, time, unit] = (note !== undefined && /each sync takes ([\d.]+) (\w+)/.exec(bodyOf(run, note))) || [];
     const isUnused = run.about.missedFaults.some(({ text }) => text.includes('has called me:sync()'));
     return !isUnused && SYNCS_MAX * time * { ns: 1, us: 1e3, ms: 1e6, s: 1e9 }[unit] >= latency - usualOnLink(run, m);

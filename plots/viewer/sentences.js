@@ -233,7 +233,7 @@ function noteInWords(run, index, who) {
     const process = processOfNote(run, index);
     const author = process >= 0 ? processInSentence(run, run.node[index], process, index) : name;
     return { who: `${author ?? who}:`, text: name ? text.slice(name.length + 2) : text,
-        tone: /: killed by SIG[A-Z]+$/.test(text) ? 'lost' : 'good' };
+        tone: isKill(run, index) ? 'lost' : 'good' };
 }
 
 const CLIENT_STEPS = { WAITS: 'waits for', HOLDS: 'holds', QUITS: 'no longer waits for', REFUSES: 'does not need' };
@@ -282,7 +282,7 @@ function processInWords(run, index) {
     const text = fieldOf(run, index, 'line') === '0' ? `has not started ${when}` : !call ? `has not ended ${when}`
         : label === 'BEFORE_CALL' ? `has not ended ${when}; its next call would be ${last}`
         : label === 'REPEATS' ? `is still in a loop with ${last} ${when}`
-        : label === 'CONTINUES' ? `${isAtEnd ? 'has not ended' : 'is running'} ${when}; its last call is ${last}` /* that call can be over */
+        : label === 'CONTINUES' ? `has not ended ${when}; its last call is ${last}` /* that call can be over */
         : `${resource ? `still requests resource ${resource}` : `still waits in ${call}`} ${when}`;
     return { who: name, text, tone: isAtEnd || ['WAITS', 'REPEATS'].includes(label) ? 'lost' : 'quiet' };
 }

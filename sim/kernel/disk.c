@@ -263,7 +263,7 @@ void world_disk(world *w, uint32_t node, const disk_config *config)
                         config->full             ? "is full"
                         : disk_has_fault(config) ? "has a fault"
                                                  : "works again",
-                        config->full ? "" : slow, config->full ? "" : fails);
+                        slow, config->full ? "" : fails);
     emit(w, RECORD_NOTE, 0, node, NOBODY, NOBODY, w->cause, text, (uint32_t)size, REASON_NONE);
 }
 
@@ -393,7 +393,7 @@ void disk_follow(world *w, const record *note)
         return;
     }
     memcpy(text, note->body, note->size);
-    bool is_full = strcmp(text, "the disk is full") == 0;
+    bool is_full = strstr(text, "the disk is full") == text;
     bool can_be_fault = note->component == 0 && note->reason == REASON_NONE; /* world_disk() */
     if (can_be_fault && (is_full || strcmp(text, "the disk works again") == 0 ||
                          strstr(text, "the disk has a fault") == text)) {

@@ -11,7 +11,8 @@ const { loadViewer, runInPage } = require('./viewer');
 const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
     'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames', 'systemShownAt', 'hasVolatileState', 'changesShown',
     'situationInWords', 'layOutProcesses', 'drawObjects', 'holdersOf', 'namesBelow', 'portOf',
-    'isUndecided', 'stateOfPipe', 'fileKey', 'objectsInUse', 'ownerOf');
+    'isUndecided', 'stateOfPipe', 'fileKey', 'objectsInUse', 'ownerOf', 'allHaveEnded',
+    'labelOfChild');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
@@ -255,7 +256,7 @@ function endedProcessesStayEnded() {
 
 function killersDoNotWait() {
     const run = runOfProcesses('pipe', 'local r = p:pipe() local kid = p:fork(function(c) c:read(r) end) p:sleep("1ms") p:kill(kid)');
-    equal(sentencesOf(run, /or a kill/), ['a is running just before a crash or a kill on its node; its last call is p:kill(...)', 'a.1 still waits in p:read(pipe 3) just before a crash or a kill on its node'],
+    equal(sentencesOf(run, /or a kill/), ['a has not ended just before a crash or a kill on its node; its last call is p:kill(...)', 'a.1 still waits in p:read(pipe 3) just before a crash or a kill on its node'],
         'a process that continues is not said to wait');
 }
 
@@ -503,7 +504,30 @@ function parentsWaitForChildren() {
     equal([0, 1, 2, 3, 5].map(waitsAt), [false, true, false, true, false], 'so does the stage');
 }
 
-module.exports = { onlyWrittenBytesAreCounted, closedSocketsHaveNoBytes, robustMutexesAreUnlocked,
+function processesWithoutCallsEnd() {
+    const run = runOfKeys(`nodes = 1, run = channel.pipe {}, faults = { at("2ms", kill("k")) },
+        processes = { process(0, { name = "k" }, function(p) p:sleep("1s") end),
+            process(0, function(p) p:pipe() p:sleep("5ms") end) }`);
+    const kill = run.at.indexOf(2e6);
+    equal([viewer.systemAt(run, kill).processes.get('0,0').hasEnded,
+        viewer.allHaveEnded(run, kill), viewer.allHaveEnded(run, run.count - 1)],
+    [true, false, true], 'a process without calls ends with its kill, or with the run');
+}
+
+function stageInventsNoWordAndNoName() {
+    const failed = runOfProcesses('shared_memory',
+        'local x = p:attach("x", "rw") p:write(x, 0, 1) p:write(x, 64, 7)');
+    equal([...objectsAt(failed)[0].words.keys()], [0], 'an access that fails adds no word');
+    const run = runOfProcesses('shared_memory',
+        'for _, name in ipairs { "x", "y" } do p:wait(p:fork({ name = name }, function() end)) end');
+    const forks = [...run.calls].filter(([, call]) => call.name === 'FORK' && call.isRequest);
+    equal(forks.map(([i]) =>
+        viewer.labelOfChild(run, 0, 1, viewer.systemAt(run, i).processes.get('0,1').forkedAt)),
+    ['x', 'y'], 'a child has its name from the request on');
+}
+
+module.exports = { processesWithoutCallsEnd, stageInventsNoWordAndNoName,
+    onlyWrittenBytesAreCounted, closedSocketsHaveNoBytes, robustMutexesAreUnlocked,
     parentsWaitForChildren,
     thinBarsStayInTheirRow, listedProcessesStayEnded, blockedWritesAreNotInThePipe,
     waitsAreToldWhenTheyBegin, unknownObjectsAreNoMutexes, pipesOfOneNodeDiffer,

@@ -464,13 +464,16 @@ function symptomsHideNoFault() {
     expect(runOfText('restored', `return scenario { nodes = 3, links = { latency = "1ms" }, workload = lock_clients { think = "10ms", hold = "50ms", entries = 1 },
         run = mutex.ricart_agrawala { failure_detector = failure_detector.heartbeat { interval = "5ms", timeout = "15ms" } },
         faults = { drop("HEARTBEAT", nth(4, 4), { from = 1, to = 2 }) } }`), /node 2 began to suspect node 1 at 26\.0 ms/, 'a wrong suspicion counts after its end');
-    expect(runOfText('slow_disk', `local store = algorithm { name = "store", requests = { WRITE = {}, READ = {} }, indications = { HAS = { value = 0 } },
-            messages = { COPY = {} }, stable = { value = 0 }, on_message = { COPY = function(me) me.value = me.value + 1 end },
-            on_request = { WRITE = function(me) me:sync() me:send(1, "COPY") end, READ = function(me) me:indicate("HAS", { value = me.value }) end } }
-        property("fresh", "the backup has all writes", function(run) if run.HAS[1].value < 3 then return "node 1 lacks one" end end)
-        return scenario { nodes = 2, duration = "100ms", run = store {}, faults = { at("1ms", request(0, "WRITE")), at("2ms", request(0, "WRITE")),
-            at("5ms", disk(0, { slow = "30ms" })), at("10ms", request(0, "WRITE")), at("20ms", request(1, "READ")) } }`),
-    /the disk of node 0 was slow, and COPY from node 0 reached node 1 only after 31\.0 ms/, 'a message that waits for a sync was not delayed');
+    for (const keys of ['', 'fails = "99%"', 'full = true']) {
+        expect(runOfText('slow_disk', `local store = algorithm { name = "store", requests = { WRITE = {}, READ = {} }, indications = { HAS = { value = 0 } },
+                messages = { COPY = {} }, stable = { value = 0 }, on_message = { COPY = function(me) me.value = me.value + 1 end },
+                on_request = { WRITE = function(me) me:sync() me:send(1, "COPY") end, READ = function(me) me:indicate("HAS", { value = me.value }) end } }
+            property("fresh", "the backup has all writes", function(run) if run.HAS[1].value < 3 then return "node 1 lacks one" end end)
+            return scenario { nodes = 2, duration = "100ms", run = store {}, faults = { at("1ms", request(0, "WRITE")), at("2ms", request(0, "WRITE")),
+                at("5ms", disk(0, { slow = "30ms", ${keys} })), at("10ms", request(0, "WRITE")), at("20ms", request(1, "READ")) } }`),
+        /the disk of node 0 was slow, and COPY from node 0 reached node 1 only after 31\.0 ms/,
+            `a message that waits for a sync was not delayed ${keys}`);
+    }
     claim(sentencesOf(impatientLock('at("5ms", slow(0, "1ns"))', 'service_time = "2ms",')).includes('n0 changes its speed: each message takes 1 ns'), 'a faster node is not called slow');
 }
 
