@@ -21,7 +21,7 @@ typedef struct first_run {
     bool lacks_text;          /* a random part cannot be written */
     GHashTable *random_lines; /* the set of lines that have a random fault */
     bool keeps_random;        /* random entries stay as they are */
-    uint64_t later_faults;    /* that the last plan leaves out */
+    shrink_size later;        /* the faults and requests that the last plan leaves out */
 } first_run;
 
 static bool is_random(const fault *f)
@@ -144,17 +144,18 @@ static void add_messages(const first_run *run, GArray *plan)
     g_array_unref(rules);
 }
 
-/* Removes the entries after this time. Returns how many of them are faults. */
-static uint64_t remove_later(GArray *plan, int64_t until)
+/* Removes the entries after this time. Returns how many faults and requests they are. */
+static shrink_size remove_later(GArray *plan, int64_t until)
 {
-    uint64_t count = 0;
+    shrink_size count = {0};
     guint kept = 0;
     for (guint i = 0; i < plan->len; i++) {
         const planned p = g_array_index(plan, planned, i);
         if (p.at <= until) {
             g_array_index(plan, planned, kept++) = p;
         } else {
-            count += !plan_is_request(&p);
+            count.faults += !plan_is_request(&p);
+            count.requests += plan_is_request(&p);
         }
     }
     g_array_set_size(plan, kept);
@@ -171,7 +172,7 @@ static bool fails_with_plan(first_run *run, bool with_messages, trial *t, GPtrAr
     if (with_messages) {
         add_messages(run, c->plan);
     }
-    run->later_faults = remove_later(c->plan, t->decided_at);
+    run->later = remove_later(c->plan, t->decided_at);
     plan_sort(c->plan);
     char *text = candidate_text(c);
     t->is_replay = true;
@@ -582,9 +583,8 @@ bool first_candidate(const shrink_options *o, trial *t, GPtrArray *pool, candida
     char *text = with_marked_alternatives(t, text_with_settings(o, t, error));
     first_run run = {.text = text, .log = g_array_new(FALSE, FALSE, sizeof(fault))};
     bool found = text && find_candidate(o, t, text, &run, pool, out, error);
-    *later = (shrink_size){.faults = run.later_faults,
-                           .can_have_more = run.later_faults > 0 && run.result &&
-                                            run.result->status == RUN_LIMIT};
+    *later = run.later;
+    later->can_have_more = later->faults > 0 && run.result && run.result->status == RUN_LIMIT;
     if (run.entries) {
         g_array_unref(run.entries);
         g_array_unref(run.parts);

@@ -11,7 +11,7 @@
 
 /* Runs the scenario with its random faults, and then the candidate. Returns false and an error if
  * one of the runs does not fail. `pool` keeps memory of its plan. `later` gets the
- * random faults that the candidate lacks, because they come after the failure. */
+ * faults and requests that the candidate lacks, because they come after the failure. */
 bool first_candidate(const shrink_options *o, trial *t, GPtrArray *pool, candidate *out,
                      shrink_size *later, GError **error);
 

@@ -935,6 +935,7 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
         result->before = size_of(&s);
         const uint64_t first_faults = result->before.faults;
         result->before.faults += later.faults;
+        result->before.requests += later.requests;
         result->before.can_have_more |= later.can_have_more;
         s.permanent = g_steal_pointer(&s.trial.permanent);
         s.nodes = s.trial.nodes;
