@@ -154,6 +154,11 @@ void report_append_cell_command(const analysis *a, const analysis_cell *c, GStri
         append_shell_file(out, a->scenario);
         append_shell_words(out, c->settings);
         g_string_append_printf(out, " --seeds %s\n", seeds);
+    } else if (*seeds != '\0') {
+        g_string_append_printf(out,
+                               "# no sweep for a cell with %u runs: its seeds have too many gaps; "
+                               "is a shard missing?\n",
+                               c->seeds->len + c->failed_seeds->len);
     }
     g_free(seeds);
 }

@@ -23,7 +23,7 @@ char *report_small_file(const char *file, uint64_t seed, const char *violated);
 /* Appends the `dasim sweep` command that repeats the runs; returns false and appends nothing if
  * they are not a complete grid. */
 bool report_append_command(const analysis *a, GString *out);
-/* A line with the sweep that repeats one cell; nothing if it has no seeds, or too many gaps. */
+/* A line with the sweep that repeats one cell; a comment if its seeds have too many gaps. */
 void report_append_cell_command(const analysis *a, const analysis_cell *c, GString *out);
 
 #endif
