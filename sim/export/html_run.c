@@ -400,7 +400,7 @@ uint64_t html_run_size(const html_run *h)
 uint64_t html_run_memory(const html_run *h)
 {
     const html_collector *c = h->collector;
-    return html_run_size(h) + (uint64_t)c->ended->len * sizeof(interval) +
+    return html_run_size(h) + h->files->len + (uint64_t)c->ended->len * sizeof(interval) +
            (uint64_t)c->pending->len * sizeof(new_value) +
            (uint64_t)c->ranges->len * sizeof(kept_range);
 }

@@ -449,10 +449,13 @@ static void read_services(const reader *r, dasim_algorithm *a)
 
 static int make_algorithm(lua_State *L)
 {
+    /* A page has them twice for each place in the stack, and needs 6 bytes for some characters. */
+    enum { TEXTS_MAX = 128 << 10 };
     reader r = reader_of_argument(L, 1, "algorithm", keys, false);
     algorithm_declaration *d = script_allocate(L, sizeof *d);
     dasim_algorithm *a = &d->algorithm;
     location p;
+    const size_t kept_before = script_of(L)->kept_bytes;
     d->line = r.line;
     d->line_of_promises = reader_line(&r, "promises");
     reader_need(&r, "name", "name = \"my_lock\"", &p);
@@ -487,6 +490,12 @@ static int make_algorithm(lua_State *L)
     d->on_timer = read_handlers(&r, "on_timer");
     d->accepts = read_handlers(&r, "accepts");
     a->timers = read_timers(&r, d);
+    if (script_of(L)->kept_bytes - kept_before > TEXTS_MAX) {
+        fail_at(L, d->line,
+                "the names and descriptions of this algorithm have more than %d KiB, which is the "
+                "maximum",
+                TEXTS_MAX >> 10);
+    }
     g_ptr_array_add(script_of(L)->algorithms, d);
     component_maker_push(L, a);
     return 1;
