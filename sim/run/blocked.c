@@ -590,10 +590,11 @@ char *progress_watch_words(const progress_watch *p, const session *s, const metr
                 : "processes have only tried again after timeouts");
         return g_string_free(text, FALSE);
     }
-    since = progress_watch_sees_loop(s) ? since : MAX(since, last_wait(s));
+    const bool loses_grants = setbacks(s) > p->setbacks; /* then a grant is no progress */
+    since = progress_watch_sees_loop(s) || loses_grants ? since : MAX(since, last_wait(s));
     g_string_append_printf(text, "no client has made progress since %s%s",
                            duration_format(since).text, or_earlier);
-    append_waiting(s, setbacks(s) > p->setbacks, text);
+    append_waiting(s, loses_grants, text);
     bool has_loops = progress_watch_sees_loop(s) || progress_watch_cuts_processes(p);
     if (has_loops && all_loops_serve(s)) {
         g_string_append(text,
@@ -602,7 +603,7 @@ char *progress_watch_words(const progress_watch *p, const session *s, const metr
         g_string_append(text, "; processes only sleep, read or try again: set `duration` if this "
                               "is not an endless loop, let a process that waits for a time call "
                               "p:sleep(), and one that is meant to go on p:serve()");
-    } else if (setbacks(s) > p->setbacks) {
+    } else if (loses_grants) {
         g_string_append_printf(text,
                                "; meanwhile, clients have acquired a resource and lost it "
                                "at least %" PRIu64 " time%s",

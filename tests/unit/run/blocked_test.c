@@ -272,6 +272,8 @@ Test (blocked, clients_that_always_lose_their_resource_are_no_success) {
                        "%s", o.result->explanation);
     cr_expect_not_null(strstr(o.result->explanation, " waited when the workload was stopped at "),
                        "%s", o.result->explanation);
+    cr_expect_not_null(strstr(o.result->explanation, "progress since 0;"), "%s",
+                       o.result->explanation);
     cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, VERDICT_INCONCLUSIVE);
     cr_expect_eq(o.result->exit_status, 3);
     outcome_clear(&o);
