@@ -277,13 +277,15 @@ static bool is_late(const ranking *k, const world *w, const record *stop, last_a
     return !of_node->has_message;
 }
 
-/* A crashed node that seems to take no part can be needed by a component below, such as a log. */
+/* A stopped node that seems to take no part can be needed by a component below, such as a log. The
+ * messages for a paused node are not lost, so no record shows that they wait. */
 static bool is_missed_below(const ranking *k, const world *w, const record *stop)
 {
     const endless_wait *wait = k->wait;
-    return stop->kind == RECORD_CRASH && !wait->is_common && !wait->is_unasked &&
-           wait->resource == NOBODY && stop->number > wait->served &&
-           k->of->missed[stop->node] > stop->number && setback_lasts(w, stop);
+    const bool is_missed = stop->kind == RECORD_PAUSE ? (k->of->below & ~k->of->components) != 0
+                                                      : k->of->missed[stop->node] > stop->number;
+    return is_missed && !wait->is_common && !wait->is_unasked && wait->resource == NOBODY &&
+           stop->number > wait->served && setback_lasts(w, stop);
 }
 
 /* In the same way, such a component can be unable to reach the nodes that it needs. */

@@ -485,3 +485,9 @@ Test (explain_losses, no_node_catches_up_with_a_log_that_all_have_committed) {
         outcome_clear(&o);
     }
 }
+
+Test (explain_losses, a_pause_that_only_the_log_misses_comes_before_an_old_crash) {
+    expect_words(ON_RAFT("{ 0 }", "at('100ms', crash(2, { lasts = '1ms' })), "
+                                  "at('500ms', pause(1), pause(2))"),
+                 ": possible cause: node 1 was paused at 500 ms", true);
+}
