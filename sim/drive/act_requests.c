@@ -16,6 +16,18 @@ static bool is_access(const world *w, uint32_t component, uint32_t op, size_t si
            size == sizeof(dasim_access);
 }
 
+/* For the bits of a node_mark; 0: the component is no lock. */
+static uint32_t resource_bit(const world *w, uint32_t component, const void *arg, size_t size)
+{
+    dasim_lock lock;
+    if (size != sizeof lock ||
+        !algorithm_provides(world_config_of(w)->stack[component].algorithm, DASIM_MUTEX)) {
+        return 0;
+    }
+    memcpy(&lock, arg, sizeof lock);
+    return 1u << lock.resource % 32;
+}
+
 void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
                      const void *arg, size_t size)
 {
@@ -23,6 +35,9 @@ void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, ui
     node_mark *mark = fault_mark_of(f, w, node);
     if (mark->tags.pending > 0 && is_access(w, component, op, size)) {
         access_tags_answer(&mark->tags, usual_tag(f), op, arg);
+    }
+    if (mark->acquires && op == DASIM_GRANTED) {
+        mark->holds |= mark->acquires & resource_bit(w, component, arg, size);
     }
     fault_state *s = fault_state_of(f, w);
     const bool is_answer = operation_is_answer(world_config_of(w)->stack[component].algorithm, op);
@@ -49,11 +64,21 @@ int64_t faults_unanswered_since(const faults *f)
     return s->answers < s->questions ? s->unanswered_since : -1;
 }
 
-bool action_releases_lock(const faults *f, const action *a)
+bool action_can_end_wait(const faults *f, const action *a)
 {
-    return a->kind == ACTION_REQUEST && a->request.op == DASIM_RELEASE &&
-           algorithm_provides(world_config_of(f->world)->stack[a->request.component].algorithm,
-                              DASIM_MUTEX);
+    if (a->kind != ACTION_REQUEST) {
+        return false;
+    }
+    const client_request *r = &a->request;
+    const bool is_own = r->op >= DASIM_OWN;
+    const uint32_t released =
+        r->op == DASIM_RELEASE ? resource_bit(f->world, r->component, r->argument, r->size) : 0;
+    bool can = false;
+    for (uint32_t node = 0; (is_own || released) && node < world_nodes(f->world) && !can; node++) {
+        can = target_can_be(a->who, node) && world_is_up(f->world, node) &&
+              (is_own || fault_mark_of(f, f->world, node)->holds & released);
+    }
+    return can;
 }
 
 /* Other requests that repeat would hide each missing answer, with any `duration`. */
@@ -62,10 +87,9 @@ int faults_left_out_request(const faults *f)
     const fault_state *s = fault_state_of(f, f->world);
     for (uint32_t i = 0; i < f->config.fault_count; i++) {
         const fault *t = &f->config.faults[i];
-        const bool is_own = t->action.kind == ACTION_REQUEST && t->action.request.op >= DASIM_OWN;
-        if (s->progress[i].is_left_out &&
-            (action_releases_lock(f, &t->action) ||
-             (is_own && t->trigger == TRIGGER_AT && s->answers < s->questions))) {
+        const bool counts = t->action.request.op < DASIM_OWN ||
+                            (t->trigger == TRIGGER_AT && s->answers < s->questions);
+        if (s->progress[i].is_left_out && counts && action_can_end_wait(f, &t->action)) {
             return t->line;
         }
     }
@@ -76,7 +100,11 @@ void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index)
 {
     const kept_request *kept = &g_array_index(f->requests, kept_request, index);
     const client_request *r = &kept->request;
-    fault_mark_of(f, w, node)->requests--;
+    node_mark *mark = fault_mark_of(f, w, node);
+    mark->requests--;
+    const uint32_t resource = resource_bit(w, r->component, r->argument, r->size);
+    mark->acquires |= r->op == DASIM_ACQUIRE ? resource : 0;
+    mark->holds &= r->op == DASIM_RELEASE ? ~resource : UINT32_MAX;
     fault_progress *p = fault_progress_at(f, w, kept->fault);
     p->effect = EFFECT_DONE;
     p->made++;
@@ -91,8 +119,7 @@ void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index)
     if (is_access(w, r->component, r->op, r->size)) {
         argument = memcpy(&access, r->argument, sizeof access);
         if (access.tag == 0) {
-            access.tag = access_tags_take(&fault_mark_of(f, w, node)->tags, usual_tag(f), r->op,
-                                          access.object);
+            access.tag = access_tags_take(&mark->tags, usual_tag(f), r->op, access.object);
         }
     }
     f->last_made =

@@ -254,8 +254,8 @@ bool faults_request_waits(const faults *f, world *w);
 bool faults_are_being_answered(const faults *f, uint64_t *answers);
 /* ns: since when it has owed at least one answer all the time; -1: it owes none. */
 int64_t faults_unanswered_since(const faults *f);
-/* The line of a request() that faults_stop() has left out, and that can end a wait: a RELEASE, or
- * a single request to a service that owes an answer. 0: there is none. */
+/* The line of a request() that faults_stop() has left out, and that can end a wait: a RELEASE of a
+ * holder, or a single request to a service that owes an answer. 0: there is none. */
 int faults_left_out_request(const faults *f);
 /* The count of its other indications, such as DELIVER. They could go on for ever, so only one for
  * each request() and node counts. */

@@ -106,10 +106,11 @@ typedef struct node_mark {
     int64_t drift_after;          /* ppb of its clock after END_DRIFT */
     int64_t down_for;             /* duration of a planned crash in a broadcast; 0: no end */
     int64_t started_at;           /* its last boot; only for fault_watch_handlers() */
-    uint32_t in_broadcast; /* a crash in its next broadcast is planned: fault_index_of() + 1 */
-    uint32_t requests;     /* of ACTION_REQUEST, whose alarms are pending */
-    access_tags tags;      /* of such requests to a memory */
-    uint32_t leads;        /* a bit for each election whose last LEADER names this node */
+    uint32_t in_broadcast;    /* a crash in its next broadcast is planned: fault_index_of() + 1 */
+    uint32_t requests;        /* of ACTION_REQUEST, whose alarms are pending */
+    access_tags tags;         /* of such requests to a memory */
+    uint32_t acquires, holds; /* bit resource % 32: a request() has asked for it; it is granted */
+    uint32_t leads;           /* a bit for each election whose last LEADER names this node */
 } node_mark;
 
 typedef struct fault_state {
@@ -274,7 +275,8 @@ void fault_elected(faults *f, world *w, const record *r);
 
 /* --------------------------------------------------------------------------- act_requests.c */
 
-bool action_releases_lock(const faults *f, const action *a);
+/* Is it a RELEASE for a node that holds the resource, or a request to a service of the user? */
+bool action_can_end_wait(const faults *f, const action *a);
 /* Sets the alarm for a request, if the node is up. */
 void fault_request(const faults *f, world *w, uint32_t node, const client_request *r,
                    fault_progress *p);

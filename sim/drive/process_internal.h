@@ -73,9 +73,10 @@ typedef struct process_polling {
     int32_t holds[POLLING_LOCKS_MAX]; /* descriptors of the locks, the outermost first */
     uint8_t names[POLLING_LOCKS_MAX]; /* checksums of their names, below 64 */
     uint8_t depth;                    /* their number */
-    uint32_t returns;    /* how often it has returned a lock since its last other change; limited */
-    uint16_t is_plain;   /* the call in progress takes or returns a lock, and does nothing else */
-    uint16_t has_shared; /* it has asked for a lock that readers share */
+    uint32_t returns;  /* how often it has returned a lock since its last other change; limited */
+    uint16_t is_plain; /* the call in progress takes or returns a lock, and does nothing else */
+    uint16_t wanted;   /* the checksum of the name of the last lock that it has asked for */
+    uint64_t shared;   /* a bit for the checksum of each lock that it has asked for as a reader */
 } process_polling;
 
 typedef struct process_loop {

@@ -10,7 +10,7 @@
  *   such a call shows whether the lock is free.
  * - Another process that waits for the lock gets it or is woken within one period, because queues
  *   are first come, first served. Until then it does not count as waiting. But readers of a file
- *   pass a writer. If several loops share locks, all can leave them together at any later time.
+ *   pass a writer. If several loops share its lock, all can leave it together at any later time.
  *
  * A semaphore that is used in this way counts as a lock. A server is meant to go on, so the run
  * must not end because of its loop.
@@ -60,9 +60,12 @@ void polling_begin_step(const processes *self, world *w, uint32_t id, const oper
     bool posts = o->kind == OPERATION_CALL && o->call == DASIM_POST;
     process_polling *now = &s->processes[id].loop.polling;
     now->is_plain = (waits || posts) && o->size == 0 && !(o->flags & DASIM_WAIT_AGAIN);
-    now->has_shared |= waits && o->flags & DASIM_WAIT_SHARED;
+    if (waits) {
+        now->wanted = process_name_checksum(o->name, SIZE_MAX);
+        now->shared |= (uint64_t)((o->flags & DASIM_WAIT_SHARED) != 0) << now->wanted;
+    }
     if (waits && now->depth < POLLING_LOCKS_MAX) {
-        now->names[now->depth] = process_name_checksum(o->name, SIZE_MAX);
+        now->names[now->depth] = (uint8_t)now->wanted;
     }
     if (waits && (o->timeout >= 0 || o->flags & DASIM_WAIT_TRY) &&
         !process_host_of(self, w, id)->has_tried) {
@@ -114,7 +117,7 @@ bool polling_can_wake(const processes *self, const world *w, uint32_t id)
         if (l->polling.returns < RETURNS_MIN || !process_repeats(self, w, other)) {
             continue;
         }
-        readers += l->polling.has_shared;
+        readers += l->polling.shared >> waiting->loop.polling.wanted & 1;
         if (!has_had_period || readers > 1) {
             return true;
         }

@@ -148,7 +148,7 @@ void fault_keep_late(faults *f, const action *a, late_action late)
 
 void fault_note_late_action(faults *f, const action *a)
 {
-    if (f->late_release_line == 0 && action_releases_lock(f, a)) {
+    if (f->late_release_line == 0 && a->request.op == DASIM_RELEASE && action_can_end_wait(f, a)) {
         f->late_release_line = a->line;
     }
     if (f->late_repair.line == 0 && (fault_is_needed(f, a) || changes_timing(f, a, false))) {

@@ -279,6 +279,7 @@ Test (explain_answers, a_release_after_the_duration_can_end_a_wait) {
     const char *const undecided = "every_request_granted inconclusive";
     expect_words(TWO_ACQUIRE("}"), "every_request_granted violated", true);
     expect_words(TWO_ACQUIRE("at('2s', release(1)) }"), undecided, true);
+    expect_words(TWO_ACQUIRE("at('2s', release(2)) }"), "every_request_granted violated", true);
     expect_words(TWO_ACQUIRE("every('2s', release(1)) }"), undecided, true);
     expect_words(TWO_ACQUIRE("when({ indication = 'GRANTED' }, each(), { after = '20ms' }, "
                              "release(self())) }"),

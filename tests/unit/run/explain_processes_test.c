@@ -556,3 +556,12 @@ Test (explain_processes, a_server_that_has_just_asked_for_a_lock_is_not_blocked)
                  "p:unlock(0) p:sleep('1ms') end end) } }",
                  "only processes that have called p:serve() are left", true);
 }
+
+Test (explain_processes, readers_that_overlap_do_not_help_a_process_at_a_semaphore) {
+    expect_words("local function reader(p) local f = p:attach('db', 'rw', { file = "
+                 "true }) repeat p:flock(f, 'shared') local value = p:read(f, 0) p:sleep('1ms') "
+                 "p:flock(f, 'unlock') until value == 1 end return scenario { nodes = 1, run = "
+                 "channel.shared_memory {}, processes = { process(0, reader), process(0, reader), "
+                 "process(0, function(p) p:wait(p:semaphore('s', 0)) end) } }",
+                 "every_process_ends violated", true);
+}
