@@ -449,12 +449,14 @@ static void put_request_without_answer(page *p, const scenario *s, const run_res
 }
 
 /* With `run = { election.bully {}, failure_detector.heartbeat {} }`, bully has no detector. */
-static void put_unconnected_component(page *p, const world_config *config, uint32_t provider)
+static void put_unconnected_component(page *p, const world *w, uint32_t provider)
 {
+    const world_config *config = world_config_of(w);
     const dasim_algorithm *lower = config->stack[provider].algorithm;
+    const uint32_t connected = world_below(w, provider);
     for (uint32_t i = 0; i < config->stack_size; i++) {
         const dasim_algorithm *a = config->stack[i].algorithm;
-        for (uint32_t use = 0; i != provider && a->uses && a->uses[use].service; use++) {
+        for (uint32_t use = 0; !(connected >> i & 1) && a->uses && a->uses[use].service; use++) {
             const char *service = a->uses[use].service;
             if (a->uses[use].optional && !(config->stack[i].given >> use & 1) &&
                 service_is(lower->provides, service)) {
@@ -474,7 +476,7 @@ static void put_unconnected_components(page *p, const scenario *s, const run_res
 {
     for (uint32_t i = 0; r->exit_status != EXIT_AS_EXPECTED && i < s->world.stack_size; i++) {
         if (!is_used_by_another(&s->world, i)) {
-            put_unconnected_component(p, &s->world, i);
+            put_unconnected_component(p, r->world, i);
         }
     }
 }

@@ -518,6 +518,24 @@ bool source_only_compares(const source *s, int line, const char *name)
     return is_in_line && !source_is_spent(s);
 }
 
+bool source_assigns_call(const source *s, int line, const char *name)
+{
+    if (source_is_spent(s)) { /* a run can ask very often */
+        return true;
+    }
+    const size_t end = source_line_start(s, line + 1);
+    source_token t, last = {0};
+    bool assigns = false;
+    for (size_t at = source_line_start(s, line); next_token(s, at, &t) && t.at < end;
+         at = t.at + t.size, last = t) {
+        assigns |= token_is(s, &t, name) && token_is(s, &last, "=");
+        if (assigns && token_is(s, &t, "nil") && is_comparison(s, &last)) {
+            return false;
+        }
+    }
+    return assigns || source_is_spent(s);
+}
+
 bool source_mentions(const source *s, const char *name)
 {
     source_token t;

@@ -505,11 +505,15 @@ static void prepare_moves(lua_State *L, shape *s, uint64_t values)
     s->moves_mask = count - 1;
 }
 
+/* `local k, v = next(me.votes)` can begin a loop. */
 static int refuse_test_for_empty(lua_State *L)
 {
+    if (source_assigns_call(&script_of(L)->text, line_of_caller(L), "next")) {
+        return 0;
+    }
     fail_at(L, line_of_caller(L),
             "next() always finds an entry of this field, even if all are false or 0; to test that "
-            "none is set, write :count() == 0");
+            "none is set, write :count() == 0, and for a loop, use pairs()");
 }
 
 /* `values`: how many of this shape a block has. */

@@ -469,6 +469,17 @@ Test (explain_mistakes, next_is_no_test_for_an_empty_per_node) {
     "state = { set = per_node(false), queue = list(2, 0) }, on_boot = function(me) " code          \
     " end } {} }"
     expect_words(AT_BOOT("assert(next(me.set) == nil)"), "write :count() == 0", true);
+    expect_words(AT_BOOT("local is = next(me.set) == nil"), "write :count() == 0", true);
+    expect_words(AT_BOOT("local k, v = next(me.set) while k do k, v = next(me.set, k) end"),
+                 "no events are left", true);
     expect_words(AT_BOOT("assert(next(me.queue) == nil) for _ in next, me.set do end"),
                  "no events are left", true);
+}
+
+Test (explain_mistakes, a_component_does_not_run_beside_the_one_that_it_uses) {
+    expect_words("local function make(name) return algorithm { name = name, provides = 'q', uses = "
+                 "{ { 'q', optional = true } }, on_boot = function() end } end return scenario { "
+                 "nodes = 4, run = make('upper') { q = make('lower') {} }, duration = '1s', "
+                 "events = 3 }",
+                 "runs beside", false);
 }
