@@ -1,5 +1,6 @@
 /* Rows end with a line feed, a carriage return or both, and cells with a comma. Spaces around a
- * cell are ignored. A cell in double quotes can contain commas, and "" for a quote (RFC 4180). */
+ * cell are ignored, and so are empty cells at the end of a row, which spreadsheets write. A cell in
+ * double quotes can contain commas, and "" for a quote (RFC 4180). */
 #include "base/transfer.h"
 #include "script/external.h"
 #include "script/data.h"
@@ -252,6 +253,13 @@ static size_t separator_size(const char *at)
     return at[0] == '\r' && at[1] == '\n' ? 2 : at[0] != '\0';
 }
 
+/* The size of the rest of the row if it has only empty cells; otherwise 0. */
+static size_t size_of_empty_cells(const char *at)
+{
+    const size_t size = strspn(at, ", \t");
+    return strchr("\r\n", at[size]) ? size : 0;
+}
+
 /* A spreadsheet writes its errors as #N/A, #DIV/0! or #NAME?. These are missing values. */
 static bool is_comment(const char *row)
 {
@@ -267,7 +275,7 @@ static bool is_comment(const char *row)
 static void skip_rows(data *d)
 {
     for (;;) {
-        size_t blank = strspn(d->at, " \t");
+        size_t blank = MAX(strspn(d->at, " \t"), size_of_empty_cells(d->at));
         if (is_comment(d->at + blank)) {
             blank += strcspn(d->at + blank, "\r\n");
         }
@@ -340,6 +348,7 @@ bool data_next(data *d, cell *c)
             c->size--;
         }
     }
+    d->at += size_of_empty_cells(d->at);
     d->row_ended = *d->at != ',';
     d->at += separator_size(d->at);
     return true;

@@ -33,6 +33,9 @@ static cell *read_names(data *d, uint32_t *count)
     if (!data_next(d, &c)) {
         data_fail_words(d, "the end of the file", "a first row such as from,Tokyo,Paris");
     }
+    if (d->row_ended && (memchr(c.text, ';', c.size) || memchr(c.text, '\t', c.size))) {
+        data_fail(d, &c, "commas between the cells, and points in the numbers");
+    }
     /* Without the names, the first cell is the delay from a place to itself. */
     if (d->row_ended || (c.size == 1 && c.text[0] == '0')) {
         data_fail(d, &c, "a first row such as from,Tokyo,Paris");
@@ -88,7 +91,10 @@ static delay_matrix *read_matrix(data *d, const matrix_options *options, cell **
             data_fail_words(d, "the end of the file", "a row for each place");
         }
         if (!same(&c, &(*names)[row])) {
-            data_fail(d, &c, "the place at this position of the first row");
+            char expected[80];
+            g_snprintf(expected, sizeof expected,
+                       "the name in column %u of the first row, spelt in the same way", row + 2);
+            data_fail(d, &c, expected);
         }
         for (uint32_t column = 0; column < count; column++) {
             if (d->row_ended || !data_next(d, &c)) {

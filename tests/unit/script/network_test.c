@@ -198,6 +198,14 @@ Test (network, a_matrix_is_read_with_its_options) {
     }
 }
 
+Test (network, empty_cells_at_the_end_of_a_row_are_ignored) {
+    case_data("data.csv", ",A,B,,\r\n,,,,\r\nA,0,7, ,\r\nB,1,0,\r\n,,,,\r\n,,");
+    scenario *s = load_parts("links = { matrix = matrix(\"data.csv\") }");
+    cr_assert_eq(network_of(s)->matrix->places, 2);
+    cr_expect_eq(network_of(s)->matrix->delay[1], 7000000);
+    scenario_free(s);
+}
+
 static const struct {
     const char *data, *message;
 } tables[] = {
@@ -207,11 +215,13 @@ static const struct {
      "data.csv:2: found the end of the row, expected a delay to each place"},
     {"from,A\nA,0,1\n", "data.csv:2: found another cell, expected only one delay to each place"},
     {"from,A\nA,0\nB,0\n", "data.csv:3: found \"B\", expected only one row for each place"},
-    {"from,A\nB,0\n",
-     "data.csv:2: found \"B\", expected the place at this position of the first row"},
+    {"from,A\nB,0\n", "data.csv:2: found \"B\", expected the name in column 2 of the first row, "
+                      "spelt in the same way"},
+    {"from;A\nA;0,5\n",
+     "data.csv:1: found \"from;A\", expected commas between the cells, and points in the numbers"},
     {"from,A\nA,x\n", "data.csv:2: found \"x\", expected a number of at least 0"},
     {"from,A\nA,-1\n", "data.csv:2: found \"-1\", expected a number of at least 0"},
-    {"from,A\nA,\n", "data.csv:2: found \"\", expected a number of at least 0"},
+    {"from,A,B\nA,,1\n", "data.csv:2: found \"\", expected a number of at least 0"},
     {"from,A\nA,4000000000000\n", "data.csv:2: found \"4000000000000\", expected a smaller number"},
     {"", "data.csv:1: found the end of the file, expected a first row such as from,Tokyo,Paris"},
     {"from\n", "data.csv:1: found \"from\", expected a first row such as from,Tokyo,Paris"},
