@@ -260,15 +260,18 @@ static size_t size_of_empty_cells(const char *at)
     return strchr("\r\n", at[size]) ? size : 0;
 }
 
-/* A spreadsheet writes its errors as #N/A, #DIV/0! or #NAME?. These are missing values. */
+/* A spreadsheet writes a missing value as #N/A, #NV or #¡DIV/0!, depending on its language. So one
+ * word of capitals in a row is no comment. */
 static bool is_comment(const char *row)
 {
     if (*row != '#') {
         return false;
     }
-    const char *end = row + 1 + strspn(row + 1, "ABCDEFGHIJKLMNOPQRSTUVWXYZ/0");
-    const bool is_error = end > row + 1 && (*end == '!' || *end == '?') && strchr(",\r\n", end[1]);
-    return !is_error && !g_str_has_prefix(row, "#N/A");
+    bool has_capital = false;
+    for (row++; *row && (g_ascii_isupper(*row) || *row & 0x80 || strchr("/0!?_", *row)); row++) {
+        has_capital |= g_ascii_isupper(*row) || *row & 0x80;
+    }
+    return !has_capital || !strchr("\r\n", row[size_of_empty_cells(row)]);
 }
 
 /* Moves to the next row that is not empty. */
@@ -376,10 +379,9 @@ int64_t data_number(const data *d, const cell *c, int64_t unit, const char *expe
     units_error error = decimal_parse(c->text, c->size, unit, &value);
     if (error != UNITS_FINE) {
         data_fail(d, c,
-                  error == UNITS_TOO_LARGE ? "a smaller number"
-                  : error == UNITS_TOO_FINE
-                      ? "fewer digits after the point: the smallest steps are 1 ns and 1 ppb"
-                      : expected);
+                  error == UNITS_TOO_LARGE  ? "a smaller number"
+                  : error == UNITS_TOO_FINE ? "0, or at least 1 ns or 1 ppb; is the `unit` right?"
+                                            : expected);
     }
     return value;
 }

@@ -164,6 +164,25 @@ static const char *read_exponent(const char *text, const char *stop, decimal *d)
     return at > first ? at : text;
 }
 
+/* To the nearest integer, but not to 0. */
+static units_error scale_rounded(const decimal *d, int64_t multiplier, int64_t *value)
+{
+    const units_error error = scale(d, multiplier, 1, value);
+    if (error != UNITS_TOO_FINE) {
+        return error;
+    }
+    unsigned __int128 product = (unsigned __int128)d->digits * (uint64_t)multiplier;
+    for (int decimals = d->decimals; decimals > 1; decimals--) {
+        product /= 10;
+    }
+    product = (product + 5) / 10;
+    if (product == 0 || product > (uint64_t)MOST) {
+        return product == 0 ? UNITS_TOO_FINE : UNITS_TOO_LARGE;
+    }
+    *value = d->negative ? -(int64_t)product : (int64_t)product;
+    return UNITS_FINE;
+}
+
 units_error decimal_parse(const char *text, size_t size, int64_t multiplier, int64_t *value)
 {
     const char *stop = text + size, *end;
@@ -178,7 +197,8 @@ units_error decimal_parse(const char *text, size_t size, int64_t multiplier, int
     if (error != UNITS_NO_NUMBER && read_exponent(end, stop, &d) != stop) {
         return UNITS_UNKNOWN;
     }
-    return error != UNITS_FINE ? error : scale(&d, multiplier, 1, value);
+    const bool has_enough_digits = error == UNITS_TOO_FINE && d.digits >= 1000000000000;
+    return error == UNITS_FINE || has_enough_digits ? scale_rounded(&d, multiplier, value) : error;
 }
 
 /* Prints value / step exactly, without zeros at the end. */

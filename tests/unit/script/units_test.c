@@ -175,6 +175,11 @@ static const struct {
     {"-3", 10, -30, true},
     {"0.001", 1000, 1, true},
     {"0.0001", 1000, 0, false},
+    {"12.3333333333333", 1000000, 12333333, true},
+    {"2.299999999999999822e+00", 1000000, 2300000, true},
+    {"-0.666666666666666666666666", 1000, -667, true},
+    {"0.0005", 1000, 1, true},
+    {"0.0000000000000000000000001e30", 1, 0, false},
     {"1e3", 1, 1000, true},
     {"1.200000000000000000e+00", 1000, 1200, true},
     {"-2.5E-02", 1000, -25, true},
@@ -198,7 +203,7 @@ static const struct {
     {"5000000000000000000", 2, 0, false},
 };
 
-Test (units, decimals_are_scaled_exactly_or_not_at_all) {
+Test (units, decimals_are_scaled_and_rounded_but_not_to_zero) {
     for (size_t i = 0; i < sizeof decimals / sizeof decimals[0]; i++) {
         int64_t value = 0;
         bool fine = decimal_parse(decimals[i].text, strlen(decimals[i].text), decimals[i].scale,
