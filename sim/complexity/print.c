@@ -181,7 +181,10 @@ void complexity_append_line(const complexity *c, GString *text)
     append_count(text, counts[COST_UNDECIDED], "undecided");
     append_count(text, counts[COST_WRONG], "WRONG");
     append_count(text, counts[COST_FAILED], "FAILED");
-    append_count(text, unmeasured, "not measured");
+    if (unmeasured > 0) {
+        g_string_append_printf(text, "; %u formula%s not measured", unmeasured,
+                               plural_s(unmeasured));
+    }
     if (c->has_two_holders) {
         g_string_append(text, "; but mutual_exclusion is violated");
     }
