@@ -2,6 +2,7 @@
 #include "check/setbacks_internal.h"
 
 #include "base/duration.h"
+#include "base/service.h"
 
 /* Only for setbacks_separate(). */
 static bool is_of_request(const endless_wait *wait, const setback *message)
@@ -92,6 +93,7 @@ typedef struct ranking {
     const world *world;
     const endless_wait *wait;
     suspects found;
+    bool stops_are_harmless; /* see log_ignores_stops() */
 } ranking;
 
 static bool is_ignored(const ranking *k, const record *r)
@@ -277,6 +279,25 @@ static bool is_late(const ranking *k, const world *w, const record *stop, last_a
     return !of_node->has_message;
 }
 
+/* A log needs a majority. Crashes and pauses have not taken it from this node if it still has one,
+ * or would have none without them either. */
+static bool log_ignores_stops(const setbacks *s, const world *w, uint32_t node)
+{
+    const uint32_t nodes = world_nodes(w), hidden = s->below & ~s->components;
+    if (node >= nodes || !(hidden & stack_providers(world_config_of(w), LOG_SERVICE_NAME))) {
+        return false;
+    }
+    uint32_t connected = 0, working = 0;
+    for (uint32_t i = 0; i < nodes; i++) {
+        if (i == node || (world_is_reachable(w, node, i) && world_is_reachable(w, i, node))) {
+            connected++;
+            working += world_is_up(w, i) && !world_is_paused(w, i) && !world_disk_is_broken(w, i) &&
+                       (i == node || world_has_working_route(w, node, i));
+        }
+    }
+    return working > nodes / 2 || connected <= nodes / 2;
+}
+
 /* A stopped node that seems to take no part can be needed by a component below, such as a log. The
  * messages for a paused node are not lost, so no record shows that they wait. */
 static bool is_missed_below(const ranking *k, const world *w, const record *stop)
@@ -284,8 +305,8 @@ static bool is_missed_below(const ranking *k, const world *w, const record *stop
     const endless_wait *wait = k->wait;
     const bool is_missed = stop->kind == RECORD_PAUSE ? (k->of->below & ~k->of->components) != 0
                                                       : k->of->missed[stop->node] > stop->number;
-    return is_missed && !wait->is_common && !wait->is_unasked && wait->resource == NOBODY &&
-           stop->number > wait->served && setback_lasts(w, stop);
+    return is_missed && !k->stops_are_harmless && !wait->is_common && !wait->is_unasked &&
+           wait->resource == NOBODY && stop->number > wait->served && setback_lasts(w, stop);
 }
 
 /* In the same way, such a component can be unable to reach the nodes that it needs. */
@@ -425,7 +446,11 @@ static bool has_answered(const setbacks *s, const endless_wait *wait, uint32_t c
 suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                            const record *overdue)
 {
-    ranking k = {s, w, wait, {.since = wait->since}};
+    ranking k = {s,
+                 w,
+                 wait,
+                 {.since = wait->since},
+                 s->stops->len > 0 && log_ignores_stops(s, w, wait->node)};
     suspects *found = &k.found;
     map_each(&s->lost, rank_way, &k);
     map_each(&s->first_losses, rank_first_loss, &k);

@@ -169,7 +169,8 @@ void fault_crashed(faults *f, world *w, uint32_t node)
     mark->in_broadcast = 0;
     mark->requests = 0; /* the kernel drops their alarms */
     mark->tags = (access_tags){.overlaps = mark->tags.overlaps};
-    mark->leads = 0;
+    fault_state_of(f, w)->questions -= mark->questions;
+    mark->acquires = mark->holds = mark->waits = mark->questions = mark->leads = 0;
     plan_end(f, w, END_PAUSE, node, 0);
     plan_end(f, w, END_CRASH, node, mark->down_for);
     if (p && mark->down_for > 0) {

@@ -37,11 +37,16 @@ void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, ui
         access_tags_answer(&mark->tags, usual_tag(f), op, arg);
     }
     if (mark->acquires && op == DASIM_GRANTED) {
-        mark->holds |= mark->acquires & resource_bit(w, component, arg, size);
+        const uint32_t resource = mark->acquires & resource_bit(w, component, arg, size);
+        mark->holds |= resource;
+        mark->waits -= resource != 0 && mark->waits > 0;
     }
     fault_state *s = fault_state_of(f, w);
     const bool is_answer = operation_is_answer(world_config_of(w)->stack[component].algorithm, op);
-    s->answers += is_answer && s->answers < s->questions;
+    if (is_answer && mark->questions > 0) {
+        mark->questions--;
+        s->answers++;
+    }
     s->news += !is_answer && op >= DASIM_OWN && s->news < s->own_requests * world_nodes(w);
 }
 
@@ -64,6 +69,17 @@ int64_t faults_unanswered_since(const faults *f)
     return s->answers < s->questions ? s->unanswered_since : -1;
 }
 
+/* Only the waits of request() are known here. `resource`: see resource_bit(). */
+static bool can_be_awaited(const faults *f, uint32_t resource)
+{
+    bool can = f->config.has_clients;
+    for (uint32_t node = 0; node < world_nodes(f->world) && !can; node++) {
+        const node_mark *mark = fault_mark_of(f, f->world, node);
+        can = mark->waits > 0 && mark->acquires & resource;
+    }
+    return can;
+}
+
 bool action_can_end_wait(const faults *f, const action *a)
 {
     if (a->kind != ACTION_REQUEST) {
@@ -78,7 +94,7 @@ bool action_can_end_wait(const faults *f, const action *a)
         can = target_can_be(a->who, node) && world_is_up(f->world, node) &&
               (is_own || fault_mark_of(f, f->world, node)->holds & released);
     }
-    return can;
+    return can && (is_own || can_be_awaited(f, released));
 }
 
 /* Other requests that repeat would hide each missing answer, with any `duration`. */
@@ -103,15 +119,20 @@ void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index)
     node_mark *mark = fault_mark_of(f, w, node);
     mark->requests--;
     const uint32_t resource = resource_bit(w, r->component, r->argument, r->size);
-    mark->acquires |= r->op == DASIM_ACQUIRE ? resource : 0;
+    if (r->op == DASIM_ACQUIRE && resource != 0) {
+        mark->acquires |= resource;
+        mark->waits++;
+    }
     mark->holds &= r->op == DASIM_RELEASE ? ~resource : UINT32_MAX;
     fault_progress *p = fault_progress_at(f, w, kept->fault);
     p->effect = EFFECT_DONE;
     p->made++;
     const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
     fault_state *s = fault_state_of(f, w);
-    if (operation_answers(a, r->op) > 0 && s->questions++ == s->answers) {
-        s->unanswered_since = world_now(w);
+    if (operation_answers(a, r->op) > 0) {
+        s->unanswered_since = s->questions == s->answers ? world_now(w) : s->unanswered_since;
+        s->questions++;
+        mark->questions++;
     }
     s->own_requests += r->op >= DASIM_OWN;
     dasim_access access;

@@ -110,6 +110,8 @@ typedef struct node_mark {
     uint32_t requests;        /* of ACTION_REQUEST, whose alarms are pending */
     access_tags tags;         /* of such requests to a memory */
     uint32_t acquires, holds; /* bit resource % 32: a request() has asked for it; it is granted */
+    uint32_t waits;           /* such requests for a resource that are not granted yet */
+    uint32_t questions;       /* requests to a service of the user that lack their answer */
     uint32_t leads;           /* a bit for each election whose last LEADER names this node */
 } node_mark;
 
@@ -119,7 +121,7 @@ typedef struct fault_state {
     uint64_t qualities;          /* number of changes of links so far that have an end */
     uint64_t first;              /* 1 + faults_first(); 0: nothing has happened yet */
     int64_t last_end;            /* time of the last end so far */
-    uint64_t questions, answers; /* requests for which a service of the user has an answer */
+    uint64_t questions, answers; /* to a service of the user, except those that a crash has ended */
     int64_t unanswered_since;    /* the last of them that was made while none was pending */
     uint64_t own_requests, news; /* all requests to such a service, and its other indications */
     uint64_t stop_record;        /* the last record before the end of the first faults_stop() */
@@ -275,7 +277,7 @@ void fault_elected(faults *f, world *w, const record *r);
 
 /* --------------------------------------------------------------------------- act_requests.c */
 
-/* Is it a RELEASE for a node that holds the resource, or a request to a service of the user? */
+/* Is it a RELEASE for a holder that another client can wait for, or a request to a service of the user? */
 bool action_can_end_wait(const faults *f, const action *a);
 /* Sets the alarm for a request, if the node is up. */
 void fault_request(const faults *f, world *w, uint32_t node, const client_request *r,

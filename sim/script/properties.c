@@ -441,8 +441,7 @@ static guint check_name(lua_State *L, const char *name, const location *p)
     }
     if (is_lua_keyword(name)) {
         fail_at(L, location_line(L, p),
-                "'%s' is a keyword of Lua, so it cannot be a key of `expect`; choose another name",
-                name);
+                "'%s' is a keyword of Lua; choose another name for the property", name);
     }
     while (all->pdata[index] && strcmp(((const property *)all->pdata[index])->name, name) < 0) {
         index++;

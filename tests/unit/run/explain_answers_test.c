@@ -290,6 +290,26 @@ Test (explain_answers, a_release_after_the_duration_can_end_a_wait) {
                  undecided, true);
 }
 
+Test (explain_answers, a_release_that_nobody_waits_for_hides_no_hang) {
+    expect_words(
+        "return scenario { nodes = 3, resources = 2, duration = '1s', run = mutex.coordinator {}, "
+        "faults = { at('10ms', request(2, 'ACQUIRE', { resource = 1 })), drop('GRANT', nth(1)), "
+        "at('900ms', request(1, 'ACQUIRE', { resource = 0 })), "
+        "at('2s', request(1, 'RELEASE', { resource = 0 })) } }",
+        "every_request_granted violated", true);
+}
+
+Test (explain_answers, a_request_of_a_crashed_node_waits_no_longer) {
+    expect_words("local a = algorithm { name = 'a', provides = 'p', requests = { ASK = {} }, "
+                 "indications = { OK = {} }, answers = { ASK = 'OK' }, on_request = { ASK = "
+                 "function() end } } "
+                 "property('never', 'is false', function() return 'no' end) "
+                 "return scenario { nodes = 2, duration = '1s', run = a {}, faults = { "
+                 "at('1ms', request(1, 'ASK')), at('2ms', crash(1, { lasts = '1ms' })), "
+                 "at('2s', request(0, 'ASK')) } }",
+                 "never violated", true);
+}
+
 /* A service that answers ASK at the next FLUSH. */
 #define BATCHES(keys)                                                                              \
     "local a = algorithm { name = 'a', provides = 'p', requests = { ASK = {}, FLUSH = {} }, "      \

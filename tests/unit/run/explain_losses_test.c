@@ -491,3 +491,14 @@ Test (explain_losses, a_pause_that_only_the_log_misses_comes_before_an_old_crash
                                   "at('500ms', pause(1), pause(2))"),
                  ": possible cause: node 1 was paused at 500 ms", true);
 }
+
+Test (explain_losses, a_stop_that_does_not_change_the_majority_is_not_the_first_cause) {
+#define SPLIT_OFF(stop)                                                                            \
+    "return scenario { nodes = 5, run = memory." RAFT                                              \
+    ", duration = '2s', workload = memory_clients { "                                              \
+    "clients = { 0 }, think = '10ms' }, faults = { at('500ms', partition({ 0 }, { 1, 2, 3, 4 "     \
+    "})), "                                                                                        \
+    "at('1500ms', " stop ") } }"
+    expect_words(SPLIT_OFF("pause(3)"), ": possible cause: the network was split", true);
+    expect_words(SPLIT_OFF("crash(3)"), ": possible cause: the network was split", true);
+}

@@ -470,6 +470,10 @@ Test (explain_mistakes, next_is_no_test_for_an_empty_per_node) {
     " end } {} }"
     expect_words(AT_BOOT("assert(next(me.set) == nil)"), "write :count() == 0", true);
     expect_words(AT_BOOT("local is = next(me.set) == nil"), "write :count() == 0", true);
+    expect_words(AT_BOOT("if next(me.set) then end"), "write :count() == 0", true);
+    expect_words(AT_BOOT("local is = next((me.set)) ~= nil"), "write :count() == 0", true);
+    expect_words(AT_BOOT("local t, k = {}, next(me.set) local v = select(2, next(me.set))"),
+                 "no events are left", true);
     expect_words(AT_BOOT("local k, v = next(me.set) while k do k, v = next(me.set, k) end"),
                  "no events are left", true);
     expect_words(AT_BOOT("assert(next(me.queue) == nil) for _ in next, me.set do end"),
