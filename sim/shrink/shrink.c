@@ -607,12 +607,26 @@ static bool can_lose_links(search *s)
     return can;
 }
 
+/* An algorithm of the user can be written for its topology, and fail on another one even if it is
+ * right. */
+static bool can_lose_topology(search *s)
+{
+    scenario *of = load_candidate(s, &s->best);
+    bool can = true;
+    for (uint32_t i = 0; of && i < of->world.stack_size; i++) {
+        can &= !of->stack[i].is_of_user;
+    }
+    g_clear_pointer(&of, scenario_free);
+    return can;
+}
+
 /* Removes those of the keys that the failure does not need. */
 static void remove_keys(search *s, const char *const *keys)
 {
     for (; *keys; keys++) {
         char *value = draft_value(s->best.text, *keys);
-        if (value && (!g_str_equal(*keys, "links") || can_lose_links(s))) {
+        if (value && (!g_str_equal(*keys, "links") || can_lose_links(s)) &&
+            (!g_str_equal(*keys, "topology") || can_lose_topology(s))) {
             try_value(s, *keys, NULL);
         }
         g_free(value);
