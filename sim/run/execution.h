@@ -48,6 +48,7 @@ typedef struct execution {
     horizon horizon;
     bool needs_whole_settle; /* see hides_waits() */
     int64_t settles_until;   /* the latest end of the second phase, if that has begun */
+    int64_t backlog_ends;    /* when its last long queue is empty; 0: it has had none */
     bool was_complete;       /* the workload, when the world stopped the last time */
     int64_t completed_at;    /* when the workload became complete, the last time */
     int64_t recovers_until;  /* faults_last_work() at that time */

@@ -119,6 +119,17 @@ static bool has_busy_node(const execution *x)
     return world_look_ahead(x->session->world).has_busy_node;
 }
 
+/* Old messages in a long queue can start timeouts, such as a lease, when they are handled. */
+static void note_backlog(execution *x)
+{
+    const world *w = x->session->world;
+    const int64_t backlog = has_busy_node(x) ? world_backlog(w) : 0;
+    const int64_t timeout = stack_longest_duration(world_config_of(w));
+    if (timeout > 0 && backlog > timeout) {
+        x->backlog_ends = MAX(x->backlog_ends, duration_after(world_now(w), backlog));
+    }
+}
+
 /* Without timers, a round is only one tour of a message. An election on a ring needs three tours,
  * and the estimate of a tour can be too short. */
 static uint32_t quiet_rounds_needed(const execution *x)
@@ -152,10 +163,12 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
     round_end = counts ? round_end : arrival;
     uint64_t answers = 0, news = 0;
     faults_are_being_answered(x->session->faults, &answers);
+    note_backlog(x);
     while (!is_idle(x, *rounds) && !has_reached(x, end, status)) {
         if (!execution_run_round(x, MIN(end, round_end), &status)) {
             return false;
         }
+        note_backlog(x);
         if (status == WORLD_IDLE) {
             *rounds = *quiet = UINT32_MAX;
             return true;
@@ -279,10 +292,19 @@ static char *growth_in_settle(const execution *x)
     return words;
 }
 
-/* To be freed. If a queue grows for ever, it can be that no `settle` is long enough. */
-static char *why_short(const execution *x)
+/* To be freed. If a queue grows for ever, or a node is always busy, it can be that no `settle` is
+ * long enough. `rounds` and `quiet`: see settle(). */
+static char *why_short(const execution *x, uint32_t rounds, uint32_t quiet)
 {
     char *growth = growth_in_settle(x);
+    const int64_t waited = world_now(x->session->world) - session_last_progress(x->session);
+    if (!growth && rounds >= ROUNDS_AFTER_CLIENTS && quiet == 0 && has_busy_node(x) &&
+        !session_is_idle(x->session) && waited >= x->scenario->settle / 2) {
+        return g_strdup_printf("for most of `settle` = %s, clients have waited and nodes or disks "
+                               "have been busy: if these are too slow for a timeout, a longer "
+                               "`settle` does not help",
+                               duration_format(x->scenario->settle).text);
+    }
     char *why = growth ? g_strdup_printf("%s: it gets more than it can handle, so a longer "
                                          "`settle` may not help",
                                          growth)
@@ -399,7 +421,10 @@ static bool is_too_short(const execution *x, const settling *seen)
     bool needs_timeouts = session_is_idle(s)
                               ? x->needs_whole_settle
                               : x->scenario->has_settle || load_set_back(s->world) > 0;
-    return lacks_rounds || (needs_timeouts && settling_misses_timeout(s, seen->last_change));
+    const bool follows_backlog = x->backlog_ends > 0 && !session_is_idle(s) && !has_had_rounds &&
+                                 settling_misses_timeout(s, x->backlog_ends);
+    return lacks_rounds || follows_backlog ||
+           (needs_timeouts && settling_misses_timeout(s, seen->last_change));
 }
 
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers.
@@ -441,7 +466,7 @@ static char *run_settling(execution *x, int64_t since)
     x->is_at_rest = true;
     if (x->result->status == RUN_DONE && (is_too_short(x, &seen) || has_late_call(x, middle))) {
         x->unseen.is_short = true;
-        execution_end_early(x, RUN_SHORT, why_short(x));
+        execution_end_early(x, RUN_SHORT, why_short(x, seen.rounds, seen.quiet));
         slow = slow ? slow : why_election_can_change(x, seen.last_change);
     }
     char *at_work = x->result->status == RUN_DONE ? execution_why_still_at_work(x) : NULL;

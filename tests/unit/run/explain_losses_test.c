@@ -502,3 +502,25 @@ Test (explain_losses, a_stop_that_does_not_change_the_majority_is_not_the_first_
     expect_words(SPLIT_OFF("pause(3)"), ": possible cause: the network was split", true);
     expect_words(SPLIT_OFF("crash(3)"), ": possible cause: the network was split", true);
 }
+
+/* Node 1 has handled its last old message at 11 s, and grants the lock after a lease, at 12.4 s. */
+Test (explain_losses, a_timeout_that_follows_a_long_queue_can_end_a_wait) {
+    outcome o = perform(
+        "return scenario { nodes = 3, duration = '2s', run = mutex.coordinator { "
+        "request_timeout = '50ms', lease = '300ms', epochs = true, fencing = true, election = "
+        "election.bully { terms = true, contest = true, patience = '500ms', announce_every = "
+        "'100ms' } }, "
+        "workload = lock_clients { think = exponential('50ms'), hold = '5ms' }, "
+        "faults = { at('300ms', partition({ 2 }), slow(1, '100ms')) } }",
+        3, NULL);
+    cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
+}
+
+Test (explain_losses, disks_that_are_slower_than_each_election_are_no_short_settle) {
+    expect_words("return scenario { nodes = 3, run = memory." RAFT
+                 ", duration = '3s', settle = '200s', "
+                 "workload = memory_clients { think = '10ms' }, "
+                 "faults = { at('2s', disk(all(), { slow = '400ms' })) } }",
+                 "nodes or disks have been busy", true);
+}
