@@ -230,6 +230,9 @@ static int explore(exploration *x, const arguments *a, const scenario *s, catalo
             "\nThis run never ends, and dasim has found no scenario that shows the violation%s.\n",
             x->lacks_time ? " in the time that it had" : "");
     }
+    if (x->result.end == SEARCH_ENDLESS && s->duration >= 0) {
+        g_string_append(text, "\nIf the process is meant to go on, call p:serve() in it.\n");
+    }
     int status = run ? write_counterexample(a, x, run, text) : EXIT_AS_EXPECTED;
     const char *out = arguments_value(a, "out");
     bool prints_scenario = run && out && cli_is_stdout(out); /* its comment contains the steps */

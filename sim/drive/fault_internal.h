@@ -277,7 +277,7 @@ void fault_elected(faults *f, world *w, const record *r);
 
 /* --------------------------------------------------------------------------- act_requests.c */
 
-/* Is it a RELEASE for a holder that another client can wait for, or a request to a service of the user? */
+/* Is it a RELEASE that another client can wait for, or a request to a service of the user? */
 bool action_can_end_wait(const faults *f, const action *a);
 /* Sets the alarm for a request, if the node is up. */
 void fault_request(const faults *f, world *w, uint32_t node, const client_request *r,

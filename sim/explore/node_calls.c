@@ -210,7 +210,8 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
     while (fine && !is_over && (armed = armed_timers(s) & ~before) != 0) {
         if (++expirations > EXPIRATIONS_MAX) {
             process_steps_refuse(s->processes, process,
-                                 "makes a call after which a timer expires again and again");
+                                 "makes a call after which a timer expires again and again, as for "
+                                 "a stream to another node");
             break;
         }
         if (s->facts->len + s->moments->len > seen && process_steps_count(s->processes) > 1) {

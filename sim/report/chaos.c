@@ -100,6 +100,9 @@ bool report_append_chaos(store *s, const analysis *a, text_table_style style, GS
                    s, a, "no_chaos",
                    "no fault of --chaos happened, so the verdicts say nothing about such faults",
                    out, error) &&
+               append_untested(s, a, "ordered_chaos",
+                               "with `fifo = true`, --chaos reorder only delays messages", out,
+                               error) &&
                append_untested(s, a, "replaced_chaos",
                                "a set_links() of the scenario has replaced a fault of --chaos", out,
                                error);

@@ -5,6 +5,7 @@
 #include "base/exit_status.h"
 #include "base/plural.h"
 #include "base/service.h"
+#include "drive/chaos.h"
 #include "drive/memory_clients.h"
 #include "drive/request_clients.h"
 #include "observe/breaches.h"
@@ -385,6 +386,14 @@ static void put_no_chaos(page *p, const run_result *r)
         put_remark(p, "no_chaos", "no random faults",
                    g_strdup("no fault of --chaos happened, so the verdicts say nothing about "
                             "such faults"));
+    }
+    const world_config *config = world_config_of(r->world);
+    const bool names_kinds =
+        (r->chaos & CHAOS_ALL) != CHAOS_ALL && r->chaos != chaos_allowed(config);
+    if (names_kinds && r->chaos & 1u << CHAOS_REORDER && config->network.usual.fifo) {
+        put_remark(p, "ordered_chaos", "no reordering",
+                   g_strdup("with `fifo = true`, --chaos reorder only delays messages: none "
+                            "overtakes another one on its link"));
     }
     link_key_id key;
     const int line = r->chaos ? faults_line_replacing_drawn(r->session->faults, r->world, &key) : 0;

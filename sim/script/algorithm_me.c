@@ -65,15 +65,19 @@ static void push_constant(lua_State *L, lua_component *c, lua_Integer which)
 
 G_GNUC_NORETURN static void fail_field(lua_State *L, int numbers, const char *words)
 {
-    name_set known = {0};
+    name_set known = {0}, fields = {0};
     char found[128], hint[96] = "";
     size_t count = sandbox_keys(L, numbers);
     for (size_t i = 1; i <= count; i++) {
         lua_rawgeti(L, -1, (lua_Integer)i);
-        name_set_add(&known, string_at(L, -1));
+        const char *name = string_at(L, -1);
+        name_set_add(&known, name);
+        if (lua_rawget(L, numbers) == LUA_TNUMBER) {
+            name_set_add(&fields, name);
+        }
         lua_pop(L, 1);
     }
-    if (lua_type(L, 2) == LUA_TSTRING) {
+    if (lua_type(L, 2) == LUA_TSTRING && !did_you_mean(string_at(L, 2), fields.list, hint)[0]) {
         did_you_mean(string_at(L, 2), known.list, hint);
     }
     fail_at(

@@ -26,6 +26,7 @@ typedef enum fact_kind {
     FACT_COMPARES_COUNT,  /* compares the result of # or count() with a text, true or false */
     FACT_COMPARES_PARAM,  /* as FACT_COMPARES, for a variable whose only value is param(`name`) */
     FACT_COMPARES_STATE,  /* compares state(node, `name`) with a constant */
+    FACT_COMPARES_ME,     /* compares the parameter `me` itself */
     FACT_DRAWS_ZERO,      /* tests whether the result of random(6) is 0 */
     FACT_COMPARES_NOT,    /* compares the result of `not` with a text or a number */
     /* Compares the global variable `name` itself, or uses it as a condition. `upvalue` is _ENV. */

@@ -137,6 +137,10 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
         f.upvalue = path.upvalue;
         name = path.global;
     }
+    if (path.count == 0 && path.upvalue == 0 && strcmp(path.root, "me") == 0) {
+        in->report(in->context,
+                   &(fact){FACT_COMPARES_ME, f.line, .with = with, .outer_path = f.outer_path});
+    }
     if (name == NULL && (with == COMPARED_NUMBER || with == COMPARED_TEXT ||
                          (with == COMPARED_BOOLEAN && text_is(flow_callee(from), "param")))) {
         read_compared_result(in, f, from, other);

@@ -23,6 +23,8 @@
 void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f);
 /* The same for a FACT_COMPARES_GLOBAL: `leader` instead of me.leader is a function of dasim. */
 void comparison_check_global(const data_search *s, const lua_component *c, const fact *f);
+/* The same for a FACT_COMPARES_ME: me == 0. */
+void comparison_check_me(const data_search *s, const fact *f);
 /* The same for a FACT_COMPARES_LENGTH: #me.votes >= me.majority. */
 void comparison_check_length(const data_search *s, const lua_component *c, const fact *f);
 /* The same for a FACT_SENDS_TO_KEY, FACT_REMOVES_AT or FACT_COMPARES_FOUND: an index in a list is

@@ -135,6 +135,17 @@ static void check_neighbours(lua_State *L, const lua_component *c, const fact *f
     }
 }
 
+void comparison_check_me(const data_search *s, const fact *f)
+{
+    luaL_checkstack(s->L, 4, "functions of the scenario");
+    const bool is_with_number =
+        f->with == COMPARED_NUMBER || f->with == COMPARED_COMPUTED ||
+        (f->with == COMPARED_OUTER && value_path_is_outer(s, f->outer_path, LUA_TNUMBER));
+    if (is_with_number && variable_is_me(s->L, "me", f->line)) {
+        fail_at(s->L, f->line, "`me` is never equal to a number; the ID of this node is me.id");
+    }
+}
+
 void comparison_check_length(const data_search *s, const lua_component *c, const fact *f)
 {
     const shape *field = own_field(c, f->path);

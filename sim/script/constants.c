@@ -130,6 +130,8 @@ static void on_fact(data_search *data, const fact *f)
         return;
     } else if (uses_field) {
         comparison_check_in_handler(data, s->component, f);
+    } else if (f->kind == FACT_COMPARES_ME) {
+        comparison_check_me(data, f);
     } else if (f->kind == FACT_COMPARES_LENGTH) {
         comparison_check_length(data, s->component, f);
     } else if (f->kind == FACT_SENDS_TO_KEY || f->kind == FACT_REMOVES_AT ||

@@ -297,6 +297,12 @@ static const char *why_no_number(const script *s, const char *call)
         return "returns a table of fields, but no number; compare one of its fields, such as "
                ".value";
     }
+    if (strcmp(call, "semaphore") == 0) {
+        return "returns a descriptor, but no number; to test the semaphore, use p:try_wait()";
+    }
+    if (strcmp(call, "mutex") == 0 || strcmp(call, "monitor") == 0 || strcmp(call, "pipe") == 0) {
+        return "returns a descriptor, but no number; pass it to a call of the process";
+    }
     if (strcmp(call, "select") == 0) {
         return "returns two lists of descriptors, but no number; after a timeout, both are empty";
     }

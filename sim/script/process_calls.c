@@ -85,17 +85,17 @@ void check_family(lua_State *L, const descriptor_handle *d, const char *method)
     }
 }
 
+static const char *const calls_of_kind[] =
+    {[DESCRIPTOR_BYTES] = "p:read(d), p:write(d, text) or p:close(d)",
+     [DESCRIPTOR_SEGMENT] = "p:read(m, 0) or p:write(m, 0, 42)",
+     [DESCRIPTOR_FILE] = "p:read(f, 0), p:write(f, 0, 42) or p:flock(f, \"exclusive\")",
+     [DESCRIPTOR_SEMAPHORE] = "p:wait(s) or p:post(s)",
+     [DESCRIPTOR_MUTEX] = "p:lock(m) or p:unlock(m)",
+     [DESCRIPTOR_MONITOR] = "p:enter(m), p:wait(m, \"full\"), p:signal(m, \"full\") or p:leave(m)"};
+
 /* s:wait() and pipe[1], as in other languages. */
 static int refuse_member(lua_State *L)
 {
-    static const char *const calls[] =
-        {[DESCRIPTOR_BYTES] = "p:read(d), p:write(d, text) or p:close(d)",
-         [DESCRIPTOR_SEGMENT] = "p:read(m, 0) or p:write(m, 0, 42)",
-         [DESCRIPTOR_FILE] = "p:read(f, 0), p:write(f, 0, 42) or p:flock(f, \"exclusive\")",
-         [DESCRIPTOR_SEMAPHORE] = "p:wait(s) or p:post(s)",
-         [DESCRIPTOR_MUTEX] = "p:lock(m) or p:unlock(m)",
-         [DESCRIPTOR_MONITOR] =
-             "p:enter(m), p:wait(m, \"full\"), p:signal(m, \"full\") or p:leave(m)"};
     char words[128], key[128];
     const descriptor_handle *d = handle_at(L, 1, HANDLE_DESCRIPTOR);
     descriptor_words(script_of(L), d, words);
@@ -111,7 +111,7 @@ static int refuse_member(lua_State *L)
     if (lua_type(L, 2) == LUA_TSTRING) {
         fail_at(L, line_of_caller(L),
                 "%s has no method or field %s; pass it to a call of the process, such as %s", words,
-                describe(L, 2, key), calls[d->kind]);
+                describe(L, 2, key), calls_of_kind[d->kind]);
     }
     fail_at(L, line_of_caller(L),
             "%s is not a table; a call that returns two values needs two variables: "
@@ -119,13 +119,30 @@ static int refuse_member(lua_State *L)
             words);
 }
 
+/* `while s <= 0` and `s = s - 1`, as in textbooks. */
+static int refuse_as_number(lua_State *L)
+{
+    char words[128];
+    const descriptor_handle *d = handle_at(L, 1, HANDLE_DESCRIPTOR);
+    d = d ? d : handle_at(L, 2, HANDLE_DESCRIPTOR);
+    descriptor_words(script_of(L), d, words);
+    fail_at(L, line_of_caller(L),
+            "%s is not a number; pass it to a call of the process, such as %s", words,
+            calls_of_kind[d->kind]);
+}
+
 void descriptors_open(lua_State *L)
 {
+    static const char *const operators[] = {"__lt", "__le", "__add", "__sub", NULL};
     handle_metatable(L, HANDLE_DESCRIPTOR);
     lua_pushcfunction(L, refuse_member);
     lua_setfield(L, -2, "__index");
     lua_pushcfunction(L, refuse_member);
     lua_setfield(L, -2, "__newindex");
+    for (const char *const *name = operators; *name; name++) {
+        lua_pushcfunction(L, refuse_as_number);
+        lua_setfield(L, -2, *name);
+    }
     lua_pop(L, 1);
 }
 

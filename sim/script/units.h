@@ -48,8 +48,8 @@ const char *quantity_spelling(const char *text, char buffer[32]);
 bool quantity_fits(quantity q);
 
 /* Reads a number such as "12.5" or "1.25e+01" and multiplies it by `scale`, at least 1. The
- * result is rounded; UNITS_TOO_FINE if that would make it 0. Spaces around the number are allowed; anything else after it is
- * UNITS_UNKNOWN. */
+ * result is rounded; UNITS_TOO_FINE if that would make it 0. Spaces around the number are
+ * allowed; anything else after it is UNITS_UNKNOWN. */
 units_error decimal_parse(const char *text, size_t size, int64_t scale, int64_t *value);
 
 /* "a duration such as \"250ms\"". */
