@@ -280,7 +280,8 @@ static bool is_late(const ranking *k, const world *w, const record *stop, last_a
 }
 
 /* A log needs a majority. Crashes and pauses have not taken it from this node if it still has one,
- * or would have none without them either. */
+ * or would have none without them either. This is about the end of the run, so it says nothing
+ * about the beginning of a wait. */
 static bool log_ignores_stops(const setbacks *s, const world *w, uint32_t node)
 {
     const uint32_t nodes = world_nodes(w), hidden = s->below & ~s->components;
@@ -303,9 +304,11 @@ static bool log_ignores_stops(const setbacks *s, const world *w, uint32_t node)
 static bool is_missed_below(const ranking *k, const world *w, const record *stop)
 {
     const endless_wait *wait = k->wait;
+    const bool is_too_late =
+        k->stops_are_harmless && stop->at - wait->since.at > longest_timer(k->of, w);
     const bool is_missed = stop->kind == RECORD_PAUSE ? (k->of->below & ~k->of->components) != 0
                                                       : k->of->missed[stop->node] > stop->number;
-    return is_missed && !k->stops_are_harmless && !wait->is_common && !wait->is_unasked &&
+    return is_missed && !is_too_late && !wait->is_common && !wait->is_unasked &&
            wait->resource == NOBODY && stop->number > wait->served && setback_lasts(w, stop);
 }
 

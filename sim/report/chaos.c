@@ -95,17 +95,18 @@ bool report_append_chaos(store *s, const analysis *a, text_table_style style, GS
     gsize begin = out->len;
     bool fine = report_append_query(s, a, &kinds, style, out, error);
     if (fine && out->len > begin) {
-        fine = report_append_part(s, a, "\n", append_hits, style, out, error) &&
-               append_untested(
-                   s, a, "no_chaos",
-                   "no fault of --chaos happened, so the verdicts say nothing about such faults",
-                   out, error) &&
-               append_untested(s, a, "ordered_chaos",
-                               "with `fifo = true`, --chaos reorder only delays messages", out,
-                               error) &&
-               append_untested(s, a, "replaced_chaos",
-                               "a set_links() of the scenario has replaced a fault of --chaos", out,
-                               error);
+        fine =
+            report_append_part(s, a, "\n", append_hits, style, out, error) &&
+            append_untested(
+                s, a, "no_chaos",
+                "no fault of --chaos happened, so the verdicts say nothing about such faults", out,
+                error) &&
+            append_untested(s, a, "ordered_chaos",
+                            "links have `fifo = true`; there, --chaos reorder only delays messages",
+                            out, error) &&
+            append_untested(s, a, "replaced_chaos",
+                            "a set_links() of the scenario has replaced a fault of --chaos", out,
+                            error);
     }
     append_failed(a, out->len > begin ? "\n" : "", out);
     return fine;

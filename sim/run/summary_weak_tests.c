@@ -391,9 +391,8 @@ static void put_no_chaos(page *p, const run_result *r)
     const bool names_kinds =
         (r->chaos & CHAOS_ALL) != CHAOS_ALL && r->chaos != chaos_allowed(config);
     if (names_kinds && r->chaos & 1u << CHAOS_REORDER && config->network.usual.fifo) {
-        put_remark(p, "ordered_chaos", "no reordering",
-                   g_strdup("with `fifo = true`, --chaos reorder only delays messages: none "
-                            "overtakes another one on its link"));
+        put_remark(p, "ordered_chaos", "ordered links",
+                   g_strdup("on links with `fifo = true`, --chaos reorder only delays messages"));
     }
     link_key_id key;
     const int line = r->chaos ? faults_line_replacing_drawn(r->session->faults, r->world, &key) : 0;

@@ -260,18 +260,21 @@ static size_t size_of_empty_cells(const char *at)
     return strchr("\r\n", at[size]) ? size : 0;
 }
 
-/* A spreadsheet writes a missing value as #N/A, #NV or #¡DIV/0!, depending on its language. So one
- * word of capitals in a row is no comment. */
+/* A spreadsheet writes a missing value as #N/A, #NV or #¡DIV/0!, depending on its language.
+ * So a cell with one such word begins no comment. */
 static bool is_comment(const char *row)
 {
-    if (*row != '#') {
+    if (*row != '#' || g_str_has_prefix(row, "#N/A")) {
         return false;
     }
-    bool has_capital = false;
+    bool has_capital = false, has_letter = false, has_mark = false;
     for (row++; *row && (g_ascii_isupper(*row) || *row & 0x80 || strchr("/0!?_", *row)); row++) {
-        has_capital |= g_ascii_isupper(*row) || *row & 0x80;
+        has_capital |= g_ascii_isupper(*row);
+        has_letter |= has_capital || *row & 0x80;
+        has_mark |= strchr("/!?", *row) != NULL;
     }
-    return !has_capital || !strchr("\r\n", row[size_of_empty_cells(row)]);
+    const bool ends_row = strchr("\r\n", row[size_of_empty_cells(row)]) != NULL;
+    return !(has_capital && ends_row) && !(has_letter && has_mark && strchr(",;\r\n", *row));
 }
 
 /* Moves to the next row that is not empty. */
@@ -381,7 +384,9 @@ int64_t data_number(const data *d, const cell *c, int64_t unit, const char *expe
         data_fail(d, c,
                   error == UNITS_TOO_LARGE  ? "a smaller number"
                   : error == UNITS_TOO_FINE ? "0, or at least 1 ns or 1 ppb; is the `unit` right?"
-                                            : expected);
+                  : c->size > 0 && c->text[0] == '#'
+                      ? "a number, or a space after the # of a comment"
+                      : expected);
     }
     return value;
 }

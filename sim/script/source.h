@@ -109,8 +109,8 @@ bool source_compares_text(const source *s, const char *text);
 /* Returns true if `line` has this name without a call, and the source uses a variable of this name
  * only in calls and comparisons. */
 bool source_only_compares(const source *s, int line, const char *name);
-/* Returns true if `line` has a call of this function as a condition, or in a comparison. */
-bool source_tests_call(const source *s, int line, const char *name);
+/* Returns true if `line` has `= name` or `= ..., name`, and no comparison with nil after it. */
+bool source_assigns_call(const source *s, int line, const char *name);
 /* Returns true if this name is in the source, outside of strings and comments. */
 bool source_mentions(const source *s, const char *name);
 /* The same for this name after `.` or `:`. */

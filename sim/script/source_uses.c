@@ -518,31 +518,25 @@ bool source_only_compares(const source *s, int line, const char *name)
     return is_in_line && !source_is_spent(s);
 }
 
-bool source_tests_call(const source *s, int line, const char *name)
+bool source_assigns_call(const source *s, int line, const char *name)
 {
-    static const char *const before[] = {"if", "elseif", "while", "until", "not", "==", NULL};
-    static const char *const after[] = {"then", "and", "or", "==", "~", NULL};
     if (source_is_spent(s)) { /* a run can ask very often */
-        return false;
+        return true;
     }
     const size_t end = source_line_start(s, line + 1);
     source_token t, last = {0};
-    int depth = 0; /* of brackets, inside the call */
-    bool is_name = false, has_ended = false;
+    bool has_assignment = false, assigns = false;
     for (size_t at = source_line_start(s, line); next_token(s, at, &t) && t.at < end;
          at = t.at + t.size, last = t) {
-        if (has_ended && token_is_any(s, &t, after)) {
-            return true;
-        }
-        has_ended = depth == 1 && token_is(s, &t, ")");
-        depth +=
-            depth > 0 || is_name ? token_is(s, &t, "(") - (depth > 0 && token_is(s, &t, ")")) : 0;
-        is_name = token_is(s, &t, name);
-        if (is_name && token_is_any(s, &last, before)) {
-            return true;
+        const bool follows_sign = token_is(s, &last, "=") && !is_comparison(s, &last);
+        has_assignment |= follows_sign;
+        assigns |=
+            token_is(s, &t, name) && (follows_sign || (has_assignment && token_is(s, &last, ",")));
+        if (assigns && token_is(s, &t, "nil") && is_comparison(s, &last)) {
+            return false;
         }
     }
-    return false;
+    return assigns || source_is_spent(s);
 }
 
 bool source_mentions(const source *s, const char *name)

@@ -508,7 +508,7 @@ static void prepare_moves(lua_State *L, shape *s, uint64_t values)
 /* `local k, v = next(me.votes)` can begin a loop. */
 static int refuse_test_for_empty(lua_State *L)
 {
-    if (!source_tests_call(&script_of(L)->text, line_of_caller(L), "next")) {
+    if (source_assigns_call(&script_of(L)->text, line_of_caller(L), "next")) {
         return 0;
     }
     fail_at(L, line_of_caller(L),

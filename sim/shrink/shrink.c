@@ -633,6 +633,16 @@ static void remove_keys(search *s, const char *const *keys)
     }
 }
 
+/* The given order of a ring names all nodes, so none can be removed. */
+static void simplify_ring(search *s)
+{
+    char *value = draft_value(s->best.text, "topology");
+    if (value && g_str_has_prefix(value, "ring") && strchr(value, '{')) {
+        try_value(s, "topology", "ring()");
+    }
+    g_free(value);
+}
+
 /* An entry of `except` keeps its node, and requests to many keys rarely meet. */
 static void simplify_clients(search *s)
 {
@@ -848,6 +858,7 @@ static void shrink_all(search *s)
     search_small_worlds(s);
     reduce_all(s);
     remove_keys(s, optional);
+    simplify_ring(s);
     simplify_clients(s);
     replace_distributions(s);
     search_constant_delays(s);

@@ -8,7 +8,7 @@ return scenario {
       local r, w = p:pipe()
       p:close(r)
       local again = p:pipe()
-      assert(r == again and r ~= w and r ~= p:dup(again) and r ~= 3 and r ~= 3 * ms)
+      assert(r == again and r ~= w and r ~= p:dup(again) and r ~= tonumber("3") and r ~= 3 * ms)
       assert(r ~= p:socket("unix", "stream"))
       local names = { [r] = "r", [w] = "w", [p:mutex("key")] = "mutex" }
       assert(names[again] == "r" and names[w] == "w", "they are also equal as keys")

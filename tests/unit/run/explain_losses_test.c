@@ -501,6 +501,9 @@ Test (explain_losses, a_stop_that_does_not_change_the_majority_is_not_the_first_
     "at('1500ms', " stop ") } }"
     expect_words(SPLIT_OFF("pause(3)"), ": possible cause: the network was split", true);
     expect_words(SPLIT_OFF("crash(3)"), ": possible cause: the network was split", true);
+    expect_words(ON_RAFT("{ 0 }",
+                         "at('500ms', pause(1), pause(2)), at('1500ms', partition({ 0 }))"),
+                 ": possible cause: node 1 was paused at 500 ms", true);
 }
 
 /* Node 1 has handled its last old message at 11 s, and grants the lock after a lease, at 12.4 s. */
