@@ -703,7 +703,8 @@ function callInWords(run, index) {
     if (!call) {
         return null;
     }
-    const request = call.isRequest ? call : run.calls.get(call.partner) ?? call, answer = call.isRequest ? null : call;
+    const lacksRequest = !call.isRequest && call.partner < 0, answer = call.isRequest ? null : call;
+    const request = lacksRequest ? { ...call, text: null } : call.isRequest ? call : run.calls.get(call.partner);
     const who = processInSentence(run, call.node, call.process, index);
     const object = objectName(run, call.isRequest ? index : Math.max(call.partner, 0), request);
     if (answer && isFailure(answer)) {
@@ -713,7 +714,7 @@ function callInWords(run, index) {
         }
         return { who, text: failureInWords(request, answer, object), tone: 'lost' };
     }
-    const words = (call.module === 'mailbox' && MAILBOX_WORDS[call.name]) || CALL_WORDS[call.name];
+    const words = (lacksRequest && ANSWER_WORDS[call.name]) || (call.module === 'mailbox' && MAILBOX_WORDS[call.name]) || CALL_WORDS[call.name];
     return { who, text: words?.(run, request, answer, object, index) ?? `calls ${call.name.toLowerCase()}`, tone: answer ? 'good' : '' };
 }
 
@@ -801,6 +802,16 @@ function receiverOf(run, request, index) {
 const MAILBOX_WORDS = {
     OUTPUT: (run, request, answer, object, index) => `sends ${quoted(request)} to ${receiverOf(run, request, index)}`,
     INPUT: (run, request, answer) => (answer ? `receives ${quoted(answer)}` : 'waits for a message'),
+};
+
+/* A part of a run can lack the request, and an answer does not repeat its arguments. */
+const ANSWER_WORDS = {
+    OPEN: () => 'has opened a named pipe',
+    WAIT: () => 'ends its wait for a lock, a semaphore or a condition',
+    POST: () => 'releases a lock, increases a semaphore or signals a condition',
+    STORE: (run, request, answer, object) => `writes to word ${answer.word} of ${object}`,
+    COMPARE_AND_SWAP: (run, request, answer, object) => `tries to swap word ${answer.word} of ${object}, which was ${answer.value}`,
+    FETCH_AND_ADD: (run, request, answer, object) => `adds to word ${answer.word} of ${object}, which was ${answer.value}`,
 };
 
 const CALL_WORDS = {

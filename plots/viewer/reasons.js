@@ -27,6 +27,7 @@
  * - A fault counts if it is in the causal past of the violation, or kept such a message away. A pause must have delayed something.
  * - A crash, pause or lost message that the property itself names comes first. So does the crash in which a node
  *   has forgotten the request that is granted later, and a crash whose recovery is the violation.
+ * - A kill or a failed sync in the causal past stands beside the best reason, and before a pause that had ended earlier.
  * - A fault counts if the property says that it still lasts, because it can be the true reason.
  * - What befell a message explains little if the node that it concerns has lost its state in a crash since, or, for a
  *   lost message, if a later one of the same kind has reached the node.
@@ -711,13 +712,33 @@ function withRecentBeside(run, scene, reasons) {
     return reasons.map((reason) => (reason === recent ? { ...reason, isAlternative: true } : reason));
 }
 
+const isFailedSync = (run, i) => run.kind[i] === KIND.NOTE && bodyOf(run, i).startsWith('the disk has not stored the state');
+
+/* Only notes show a kill and a failed sync. The last one of each kind counts. The properties of locks and
+ * elections do not depend on them, and those of waits name them themselves. */
+function withNotedFaults(run, scene, reasons) {
+    if (scene.isLasting || scene.hasHolders || scene.isElection || reasons[0]?.weight >= WEIGHTS.named) {
+        return reasons;
+    }
+    const isKnown = (i) => i <= scene.index && (i <= scene.reach[run.node[i]] || scene.nodes.includes(run.node[i]));
+    const noted = Object.entries({ kill: isKill, sync: isFailedSync })
+        .map(([kind, is]) => ({ kind, index: run.kind.findLastIndex((_, i) => is(run, i) && isKnown(i)), weight: WEIGHTS.crash }))
+        .filter(({ index }) => index >= 0).map((reason) => ({ ...reason, at: run.at[reason.index] })).sort((a, b) => b.index - a.index);
+    if (noted.length === 0) {
+        return reasons;
+    }
+    const best = reasons.slice(0, 1), isWeak = ({ kind, fault, weight }) => weight < WEIGHTS.crash || (kind === 'pause' && !fault.lasts && fault.to < noted[0].index);
+    const [first, ...others] = best.every(isWeak) ? [...noted, ...best] : [...best, ...noted];
+    return [first, ...others.map((reason) => ({ ...reason, isAlternative: reason.weight > WEIGHTS.inFlight - 20 })), ...reasons.slice(1)];
+}
+
 /* The reasons of a violation, the best one first. */
 function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
     const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
     const ordered = withDamageBeside(run, withLossBeside(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, withPauseBeforeClock(run, scene, sorted)))));
-    return withRecentBeside(run, scene, withRecovery(run, scene, ordered)).slice(0, 8 * REASONS_MAX)
+    return withNotedFaults(run, scene, withRecentBeside(run, scene, withRecovery(run, scene, ordered))).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i)
         .slice(0, REASONS_MAX);
@@ -856,6 +877,8 @@ function reasonText(run, reason, violation) {
     case 'partition': return `the network was split ${at} into ${groupsInWords(run, fault.groups)}`;
     case 'cut': return `${cutLinksInWords(run, fault)} ${at}`;
     case 'suspicion': return `node ${run.node[reason.index]} began to suspect node ${reason.peer} ${at}, although node ${reason.peer} had not crashed`;
+    case 'kill': return `${bodyOf(run, reason.index).replace(/: killed by (SIG[A-Z]+)$/, ' was killed by $1')} ${at}`;
+    case 'sync': return `a sync of the disk of node ${run.node[reason.index]} failed ${at}`;
     case 'clock': return clockReason(run, reason, violation);
     case 'violation': return leadersReason(run, reason, violation);
     default: return messageReason(run, reason, violation);

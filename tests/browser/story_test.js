@@ -96,7 +96,7 @@ const CAUSES = {
     slow_afterwards: /recovered at 300 ms without its volatile state\.$/,
     wiped_disk: /Before that, node 0 crashed at 5\.00 ms .* without its state\. Another possible cause: PLUS /,
     two_times: /^Node 0 hears at 1\.00 ms, node 1 at 2\.00 ms\./,
-    cut_and_pauses: /At the end of the run, node 1 is still paused, node 2 is still paused\.$/,
+    cut_and_pauses: /Before that, node 1 was paused from 1\.00 s on\. Other possible causes: node 2 was paused at 1\.00 s; the link/,
     late_copy: /^The accesses of nodes 0, 1 and 3 to the memory never end\. [^.]*ASK_READ /,
     two_copies: /Another possible cause: REQUEST .* twice, the second time at 31\.0 ms\.$/,
     bypassed_after_loss: /^Node 0 has waited .* Before that, REQUEST .* from node 1 to node 3 was lost at 50\.0 ms/,
@@ -379,6 +379,27 @@ function partsAreToldTruly() {
     equal(viewer.flightsAt(earlier, viewer.momentOf(earlier, earlier.count - 1)), [], 'no message stays in flight after the selected time');
 }
 
+/* The part begins between a request and its answer. */
+function answersInventNoRequest() {
+    const told = (channel, first, second, from) => sentencesOf(runOfText('answers', `return scenario { nodes = 1, run = channel.${channel} {}, preempt = false,
+        processes = { process(0, { name = "a" }, function(p) ${first} end), process(0, { name = "b" }, function(p) p:sleep("5ms") ${second} end) } }`, '--from', from)).filter((text) => text.startsWith('a '));
+    equal(told('pipe', 'p:mkfifo("f") p:read(p:open("f", "r"), 9)', 'local w = p:open("f", "w") p:sleep("5ms") p:write(w, "banana")', '7ms')[0], 'a reads “banana” from the descriptor', 'data is not the name of a pipe');
+    equal(told('pipe', 'p:mkfifo("f") p:open("f", "r")', 'p:open("f", "w")', '3ms')[0], 'a has opened a named pipe', 'an unknown name is not printed');
+    equal(told('shared_memory', 'p:write(p:attach("m", "rw"), 3, 42)', '', '50ns')[0], 'a writes to word 3 of the descriptor', 'the result of a write is not its value');
+}
+
+/* Only notes show these faults. The early pause is harmless. */
+function notedFaultsAreNamed() {
+    const causes = (text) => explanationOf(runOfText('noted', text)).split('Before that, ')[1];
+    const pause = 'at("1ms", pause(0, { lasts = "1ms" }))', other = 'Another possible cause: node 0 was paused from 1.00 ms to 2.00 ms.';
+    equal(causes(`return scenario { nodes = 1, run = channel.shared_memory {}, faults = { ${pause}, at("7ms", kill("writer")) }, processes = {
+        process(0, { name = "writer" }, function(p) p:sleep("10ms") p:write(p:attach("m", "rw"), 0, 1) end),
+        process(0, function(p) p:sleep("20ms") assert(p:read(p:attach("m", "rw"), 0) == 1) end) } }`), `writer was killed by SIGKILL at 7.00 ms. ${other}`, 'a kill is a possible cause');
+    equal(causes(`local a = algorithm { name = "a", provides = "a", requests = { PUT = {} }, stable = { saved = 0 }, on_request = { PUT = function(me) me.saved = 1 assert(me:sync()) end } }
+        return scenario { nodes = 1, run = a {}, duration = "1s", faults = { at("5ms", disk(0, { full = true })), at("7ms", request(0, "PUT")) } }`),
+    'a sync of the disk of node 0 failed at 7.00 ms.', 'so is a failed sync');
+}
+
 /* Scenarios with several services, whose clients have nothing to do with each other. */
 function clientsAreNotConfused() {
     const sentence = (run, property) => viewer.explanationInWords(viewer.explain(run, run.violations.find((v) => v.property === property)));
@@ -571,5 +592,5 @@ function timesAreRoundedAsInTheSummary() {
 module.exports = { namesAreNotMistaken, changedMessagesAndCopiesAreTold, lastRecordsAreNotBlamed, recoveryExplainsItsViolation, copyHidesNoRecovery, oldRecoveryIsNoCause, noDelayIsInvented, shortDelaysHideNoFault, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
     timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
     childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, symptomsHideNoFault, faultsWithoutEffectAreToldTruly,
-    clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
+    clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly, answersInventNoRequest, notedFaultsAreNamed,
     violationsAreExplained, surprisesComeFirst, storyIsComplete, operationsAreToldTruly, callsAreToldTruly, processesHaveTheirNames, effectsAreToldTruly, locksAreFollowed, objectsAreFollowed, lateMessagesAreShown };
