@@ -366,6 +366,20 @@ static bool ends_crash_in_step(const exploration *x, guint i)
            step_at(x, before - 1)->crashes;
 }
 
+/* The node crashes in step i. Is it still down after the last step, although --faults lets no node
+ * stay down? */
+static bool owes_restart(const exploration *x, guint i)
+{
+    return x->options.crashes == x->options.restarts &&
+           next_restart(x, step_at(x, i)->node, i) == x->result.steps->len;
+}
+
+/* Such a node starts again after the last step, never in its instant. */
+static int64_t late_restart_at(const exploration *x, const schedule *t)
+{
+    return schedule_end(x, t) + (t->gap == 0);
+}
+
 /* A crash within step i. A time can select only the first event of an instant. */
 static void append_crash(const exploration *x, const schedule *t, guint i, GString *out)
 {
@@ -384,6 +398,8 @@ static void append_crash(const exploration *x, const schedule *t, guint i, GStri
     const guint restart = next_restart(x, node.number, i);
     if (restart < x->result.steps->len && ends_crash_in_step(x, restart)) {
         f.action.lasts = MAX(t->at[restart] - schedule_handled_at(x, t, i), 1);
+    } else if (owes_restart(x, i)) {
+        f.action.lasts = MAX(late_restart_at(x, t) - schedule_handled_at(x, t, i), 1);
     }
     if (crash->is_between || crash->own > 0 || (i > 0 && schedule_joins_next(x, t, i - 1)) ||
         t->gap == 0) {
@@ -450,6 +466,11 @@ static char *faults_of(const exploration *x, const schedule *t)
                                    s->loses_unsynced && !s->crashes
                                        ? ", { stable = \"unsynced lost\" }"
                                        : "");
+        }
+        if (!s->is_message && s->input == INPUT_CRASH && owes_restart(x, i)) {
+            g_string_append(out, "    at(");
+            write_quantity(out, DIMENSION_DURATION, late_restart_at(x, t));
+            g_string_append_printf(out, ", recover(%u)),\n", s->node);
         }
     }
     const bool ends = x->result.repeats == x->result.steps->len;

@@ -98,7 +98,8 @@ bool explore_faults(exploration *x, const char *text, GError **error)
         g_set_error(
             error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
             "'%s' is no list of faults such as \"loss 2, duplicate 1, crash 1, pause 1\" or "
-            "\"crash 1 of 1 2\", in which only nodes 1 and 2 can crash, or \"restart 1\"; name "
+            "\"crash 1 of 1 2\", in which only nodes 1 and 2 can crash, or \"restart 1\"; only "
+            "crash and restart take \"of\"; name "
             "each kind once, with a number from 1 to %d (crashes and restarts count together)",
             text, FAULTS_MAX);
     }
