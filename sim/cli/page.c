@@ -148,6 +148,9 @@ static void run_collected(scenario *s, uint64_t seed, collection *c, int *status
     c->has_error = r->status == RUN_CALLBACK;
     if (c->has_error) {
         complain("%s", r->explanation);
+    } else if (r->status == RUN_INTERRUPTED && cli_signal) {
+        complain("%s: interrupted; the page shows the run until %s", s->file,
+                 duration_format(r->ended_at).text);
     }
     run_result_free(r);
 }

@@ -1,7 +1,7 @@
 /*
- * The names of the functions of foreign modules. They are in a table of the file that the dynamic
- * linker does not load. A process that runs a scenario can open no files, so it keeps this table
- * from the time when it loads the module.
+ * The names of the functions and variables of a module. They are in a table of the file that the
+ * dynamic linker does not load. A process that runs a scenario can open no files, so it keeps the
+ * table of a foreign module from the time when it loads it.
  */
 #define _GNU_SOURCE /* dladdr() */
 #include "plugin/loading.h"
@@ -59,6 +59,23 @@ void function_names_keep(const char *file, const dasim_algorithm *a)
         g_free(t->bytes);
         g_free(t);
     }
+}
+
+const char *variable_name(const void *bytes, size_t size, uint64_t first_address)
+{
+    name_table t = {.bytes = (char *)(uintptr_t)bytes, .size = size};
+    const size_t count = find_names(&t) ? t.count : 0;
+    for (size_t i = 0; i < count; i++) {
+        const ElfW(Sym) *s = &t.symbols[i];
+        const int type = ELF64_ST_TYPE(s->st_info);
+        const bool is_variable =
+            type == STT_TLS || (type == STT_OBJECT && s->st_value >= first_address);
+        if (is_variable && s->st_size > 0 && s->st_name < t.names_size &&
+            g_ascii_isalpha(t.names[s->st_name])) {
+            return t.names + s->st_name;
+        }
+    }
+    return NULL;
 }
 
 const char *plugin_function_name(uintptr_t address)

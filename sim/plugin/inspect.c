@@ -78,13 +78,21 @@ static bool refuse_choice(const report *r)
 
 /* ------------------------------------------------------------------------------------ memory */
 
-/* Bytes that stay writable after loading: variables. The dynamic linker protects the rest. */
+/* The dynamic linker protects the data below this address. */
+static uint64_t end_of_constants(const elf_file *e)
+{
+    uint64_t end = 0;
+    for (const ElfW(Phdr) *s = e->segments; s < e->segments + e->segment_count; s++) {
+        end = s->p_type == PT_GNU_RELRO ? s->p_vaddr + s->p_memsz : end;
+    }
+    return end;
+}
+
+/* Bytes that stay writable after loading: variables. */
 static uint64_t variable_bytes(const elf_file *e)
 {
-    uint64_t protected_end = 0, bytes = 0;
-    for (const ElfW(Phdr) *s = e->segments; s < e->segments + e->segment_count; s++) {
-        protected_end = s->p_type == PT_GNU_RELRO ? s->p_vaddr + s->p_memsz : protected_end;
-    }
+    const uint64_t protected_end = end_of_constants(e);
+    uint64_t bytes = 0;
     for (const ElfW(Phdr) *s = e->segments; s < e->segments + e->segment_count; s++) {
         uint64_t begin = MAX(s->p_vaddr, protected_end), end = s->p_vaddr + s->p_memsz;
         if (s->p_type == PT_LOAD && (s->p_flags & PF_W) && end > begin) {
@@ -126,10 +134,13 @@ static bool inspect_memory(const report *r, const elf_file *e)
         return refuse(r, "the module has thread-local variables, which nodes would share");
     }
     if (bytes > 0) { /* the linker rounds this number up, so it would mislead */
+        const char *name =
+            end_of_constants(e) > 0 ? variable_name(e->bytes, e->size, end_of_constants(e)) : NULL;
         return refuse(r,
-                      "the module has static or global variables; "
+                      "the module has static or global variables%s%.60s; "
                       "keep the data of an algorithm in its state, and make constants const, as in "
-                      "`static const char *const names[]`");
+                      "`static const char *const names[]`",
+                      name ? ", such as " : "", name ? name : "");
     }
     return true;
 }

@@ -56,6 +56,10 @@ const dasim_algorithm *plugin_load_own(const char *file, const char *name, GErro
  * loading it. NULL: this is not possible. To be freed. */
 dasim_algorithm *plugin_outline(const char *file);
 
+/* The name of a variable of the module in these bytes, at this address or above; it points into
+ * them. NULL: the file has no such name. */
+const char *variable_name(const void *bytes, size_t size, uint64_t first_address);
+
 /* For plugin_function_name(). */
 void function_names_keep(const char *file, const dasim_algorithm *a);
 

@@ -289,6 +289,27 @@ static const char *find_hint(const program *p, const char *line)
     return NULL;
 }
 
+/* Appends " (node.py:12)": the innermost call of the Python traceback before `error`, apart from
+ * those in libraries. Other languages have no such lines. */
+static void append_python_line(char **lines, const char *error, GString *reply)
+{
+    static const char before_file[] = "  File \"", before_number[] = "\", line ";
+    const char *own = NULL;
+    for (char **line = lines; *line && without_margin(*line) != error; line++) {
+        const char *text = without_margin(*line);
+        const bool is_own = g_str_has_prefix(text, before_file) && strstr(text, before_number) &&
+                            !strstr(text, "/lib/python") && !strstr(text, "\"<");
+        own = is_own ? text + strlen(before_file) : follows_error(text) ? own : NULL;
+    }
+    const char *end = own ? strstr(own, before_number) : NULL;
+    if (end) {
+        const char *slash = g_strrstr_len(own, end - own, "/"), *name = slash ? slash + 1 : own;
+        const char *number = end + strlen(before_number);
+        g_string_append_printf(reply, " (%.*s:%.*s)", (int)(end - name), name,
+                               (int)strspn(number, "0123456789"), number);
+    }
+}
+
 /* The lines of its standard error that are most likely the reason for its end: the last error, and
  * the last line. The program can have survived the error, or have written more while it ended. */
 static void append_last_remark(program *p, GString *reply)
@@ -316,6 +337,7 @@ static void append_last_remark(program *p, GString *reply)
     } else if (last) {
         g_string_append_printf(reply, ": %s", last);
     }
+    append_python_line(lines, error, reply);
     g_strfreev(lines);
     g_free(text);
 }

@@ -268,6 +268,16 @@ static void set_x_axis(const plot_frame *f, plot *p)
     g_free(title);
 }
 
+/* Is the x axis linear only because of a 0? Its steps are then so long that straight lines on a
+ * logarithmic y axis would show proportional growth as exponential. */
+static bool is_wide_but_for_zero(const plot_frame *f)
+{
+    const GPtrArray *values = f->x->values;
+    return values->len > 2 && plot_axis_value(f->x, values->pdata[0]) == 0 &&
+           plot_is_wide(plot_axis_value(f->x, values->pdata[1]),
+                        plot_axis_value(f->x, values->pdata[values->len - 1]));
+}
+
 bool plot_lines(const plot_frame *f, const plot_values *v, plot *p)
 {
     double *last = g_new(double, f->series->len);
@@ -294,7 +304,7 @@ bool plot_lines(const plot_frame *f, const plot_values *v, plot *p)
     bool is_drawn = is_worth_drawing(f, v->metric, b);
     if (is_drawn) {
         append_published(p, published_costs(f, v->metric, &b));
-        bool is_logarithmic = v->metric && plot_is_wide(b.min, b.max);
+        bool is_logarithmic = v->metric && plot_is_wide(b.min, b.max) && !is_wide_but_for_zero(f);
         bounds axis = with_margin(v, b, is_logarithmic);
         set_x_axis(f, p);
         /* A character is about half as wide as a line is high. */

@@ -151,6 +151,11 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
     } else if (name == NULL && with == COMPARED_NIL &&
                (flow_object_of_call(from, "sync").in || flow_object_of_call(from, "has").in)) {
         read_compared_type(in, b, n, value, f, from, other);
+    } else if (name == NULL && with == COMPARED_NIL && f.purpose != PURPOSE_ASSERTION &&
+               (flow_object_of_call(from, "try_lock").in ||
+                flow_object_of_call(from, "try_wait").in) &&
+               is_written_out(b, n, value, from)) { /* a variable can be tested again */
+        read_compared_type(in, b, n, value, f, from, other);
     } else if (name == NULL && with == COMPARED_OUTER && text_is(flow_callee(from), "state")) {
         read_compared_type(in, b, n, value, f, from, other);
     } else if (name == NULL && with == COMPARED_NIL && returns_role(from) &&

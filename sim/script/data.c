@@ -284,6 +284,7 @@ static void skip_rows(data *d)
         size_t blank = MAX(strspn(d->at, " \t"), size_of_empty_cells(d->at));
         if (is_comment(d->at + blank)) {
             blank += strcspn(d->at + blank, "\r\n");
+            d->comment = d->comment > 0 ? d->comment : d->line;
         }
         if (d->at[blank] != '\n' && d->at[blank] != '\r') {
             d->at += d->at[blank] == '\0' ? blank : 0;

@@ -18,6 +18,7 @@ typedef struct data {
     int line;         /* of the last cell */
     bool row_ended;   /* the last cell was the end of its row */
     bool has_begun;   /* data_next() has been called */
+    int comment;      /* the line of the first comment so far; 0: none */
     location from;    /* location of the path in the scenario */
     lua_State *L;
 } data;

@@ -214,6 +214,9 @@ static distribution_table *table_of_file(lua_State *L, distribution_handle *h, c
         }
         count++;
     }
+    if (count == 1 && data_next(&again, &c)) { /* it can be a row with another separator */
+        value_of_cell(&again, &c, unit, &h->dimension);
+    }
     if (count < 2 || count > TABLE_MAX) {
         fail_at(L, p.line, "the file for empirical() has %zu value%s, but needs 2 to 1000000",
                 count, plural_s(count));

@@ -288,6 +288,11 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
     char type[TYPE_SIZE] = "";
     json_string(json_member(body, "type"), type, sizeof type);
     json_number(json_member(body, "in_reply_to"), &number);
+    if (json_member(body, "in_reply_to") == NULL) {
+        complain_about_part(self, writer,
+                            "an answer without in_reply_to, the msg_id of the request", body, NULL,
+                            NULL);
+    }
     if (number == 0 || number > ((stable *)self->stable)->requests) {
         complain_about_part(
             self, writer,
@@ -366,9 +371,17 @@ static void carry_out(dasim_node *self, const char *line)
         services_send(self, MESSAGE_SERVICE, service, line);
         return;
     }
-    if (!read_place(self, line, &is_client, &node) || !has_body) {
-        complain_about_part(self, self->id, "a message without a known dest or without a body",
-                            line, has_body ? "dest" : "body", NULL);
+    if (!has_body) {
+        complain_about_part(self, self->id, "a message without an object under the key `body`",
+                            line, "body", NULL);
+    }
+    if (!read_place(self, line, &is_client, &node)) {
+        char what[112];
+        snprintf(what, sizeof what,
+                 "a message without a known dest (\"n0\" to \"n%" PRIu32
+                 "\", or a client such as \"c0\")",
+                 self->nodes - 1);
+        complain_about_part(self, self->id, what, line, "dest", NULL);
     }
     if (strlen(line) >= LINE_MAX_SIZE) {
         complain_about(self, self->id, "a message of more than 16 KiB", line);

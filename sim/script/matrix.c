@@ -79,6 +79,28 @@ static int64_t read_delay(const data *d, const cell *c, const matrix_options *op
     return options->half ? delay / 2 : delay;
 }
 
+/* The user can have meant a comment as a row: numpy begins a header with "#". */
+static void read_row_name(data *d, const cell *name, uint32_t row)
+{
+    cell c;
+    char comment[64] = "", expected[160];
+    const bool has_row = data_next(d, &c);
+    if (d->comment > 0) {
+        g_snprintf(comment, sizeof comment, "; line %d begins with #, so it is a comment",
+                   d->comment);
+    }
+    if (!has_row) {
+        g_snprintf(expected, sizeof expected, "a row for each place%s", comment);
+        data_fail_words(d, "the end of the file", expected);
+    }
+    if (!same(&c, name)) {
+        g_snprintf(expected, sizeof expected,
+                   "the name in column %u of the first row, spelt in the same way%s", row + 2,
+                   comment);
+        data_fail(d, &c, expected);
+    }
+}
+
 static delay_matrix *read_matrix(data *d, const matrix_options *options, cell **names)
 {
     uint32_t count;
@@ -87,15 +109,7 @@ static delay_matrix *read_matrix(data *d, const matrix_options *options, cell **
     delay_matrix *m = script_allocate(d->L, sizeof *m + (size_t)count * count * sizeof m->delay[0]);
     m->places = count;
     for (uint32_t row = 0; row < count; row++) {
-        if (!data_next(d, &c)) {
-            data_fail_words(d, "the end of the file", "a row for each place");
-        }
-        if (!same(&c, &(*names)[row])) {
-            char expected[80];
-            g_snprintf(expected, sizeof expected,
-                       "the name in column %u of the first row, spelt in the same way", row + 2);
-            data_fail(d, &c, expected);
-        }
+        read_row_name(d, &(*names)[row], row);
         for (uint32_t column = 0; column < count; column++) {
             if (d->row_ended || !data_next(d, &c)) {
                 data_fail_words(d, "the end of the row", "a delay to each place");

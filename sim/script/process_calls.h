@@ -14,7 +14,8 @@
 #include <lauxlib.h>
 
 #define TOO_MANY_PROCESSES                                                                         \
-    "the node has too many processes (a process of the scenario still counts after it has ended)"
+    "the node has too many processes (a process of the scenario still counts after it has ended, " \
+    "and so does a child until p:wait() returns it)"
 
 /* The script. Raises an error if argument 1 is not the process that runs now. */
 script *method_script(lua_State *L, const char *method);

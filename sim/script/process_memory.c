@@ -12,8 +12,15 @@
 bool is_memory(lua_State *L, int index, const char *method, const char *expected)
 {
     const descriptor_handle *d = descriptor_at(L, index);
-    if (lua_isnil(L, index) || (lua_type(L, index) == LUA_TSTRING && !lua_isnumber(L, index))) {
-        location p = method_argument(method, index - 1);
+    const location p = method_argument(method, index - 1);
+    if (lua_isnil(L, index)) {
+        char words[160];
+        fail_at(L, location_line(L, &p),
+                "%s is nil, but must be %s (a call that fails returns nil, and so does a list at "
+                "index 0)",
+                location_words(&p, words), expected);
+    }
+    if (lua_type(L, index) == LUA_TSTRING && !lua_isnumber(L, index)) {
         fail_value(L, index, &p, "", "%s (a call that fails returns nil and an error)", expected);
     }
     return d && d->kind != DESCRIPTOR_BYTES;

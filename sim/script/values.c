@@ -202,15 +202,17 @@ size_t take_choice(lua_State *L, int index, const location *p, const char *const
 }
 
 /* A distribution that may not be negative: its values where they are known, draws otherwise. */
-static void refuse_negative(lua_State *L, const location *p, distribution *out)
+static void refuse_negative(lua_State *L, const location *p, dimension d, distribution *out)
 {
     bool below = (out->kind == DISTRIBUTION_FIXED && out->a < 0) ||
                  (out->kind == DISTRIBUTION_UNIFORM && out->a < 0) ||
                  (out->kind == DISTRIBUTION_EMPIRICAL && out->table->value[0] < 0) || out->max < 0;
     if (below && out->min < 0) {
-        char words[160];
-        fail_at(L, location_line(L, p), "%s has values below 0, but must not be negative",
-                location_words(p, words));
+        const bool is_list = out->kind == DISTRIBUTION_EMPIRICAL && out->table->value[0] < 0;
+        char words[160], smallest[32];
+        fail_at(L, location_line(L, p), "%s has values below 0, but must not be negative%s%s",
+                location_words(p, words), is_list ? "; the smallest one is " : "",
+                is_list ? quantity_format((quantity){d, out->table->value[0]}, smallest) : "");
     }
     if (out->min < 0) {
         out->min = 0;
@@ -234,6 +236,6 @@ void take_distribution(lua_State *L, int index, const location *p, dimension d, 
     }
     *out = h->distribution;
     if (!negative) {
-        refuse_negative(L, p, out);
+        refuse_negative(L, p, d, out);
     }
 }

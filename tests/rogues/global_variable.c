@@ -1,6 +1,6 @@
 /* All nodes would share the variable, and it would survive a crash.
  *
- * refused: the module has static or global variables; keep the ...
+ * refused: the module has static or global variables, such as wanted; keep the ...
  * instrumented: sanitizers and coverage do the same
  */
 #include <dasim.h>

@@ -1,6 +1,6 @@
 /* All nodes would share the variable, and it would survive a crash. It begins with 0.
  *
- * refused: the module has static or global variables; keep the data of an algorithm
+ * refused: the module has static or global variables, such as wanted; keep the data of an algorithm
  *   in its state, and make constants const, ...
  * instrumented: sanitizers and coverage do the same
  */

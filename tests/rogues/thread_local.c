@@ -1,6 +1,6 @@
 /* A variable that exists once for each thread.
  *
- * refused: the module has static or global variables; ...
+ * refused: the module has static or global variables, such as ...
  */
 #include <dasim.h>
 

@@ -79,7 +79,7 @@ static const struct {
     {"empirical { \"1ms\", \"2ppm\" }",
      "entry 2 of empirical is \"2ppm\", but must be a duration such as \"250ms\""},
     {"empirical { \"-1ms\", \"2ms\" }",
-     "links.latency has values below 0, but must not be negative"},
+     "links.latency has values below 0, but must not be negative; the smallest one is -1ms"},
     {"empirical(5)", "argument 1 of empirical() is 5, but must be a table: empirical { ... }"},
     {"empirical(\"none.csv\")", "argument 1 of empirical() is \"none.csv\", but must be a file "
                                 "that can be read: No such file or directory"},
@@ -125,6 +125,9 @@ static const struct {
     {"5\nfar\n", ", { unit = \"ms\" }", 0, 0, "values.csv:2: found \"far\", expected a number"},
     {"5,6\n", ", { unit = \"ms\" }", 0, 0,
      "values.csv:1: found \"5,6\", expected one value in each row"},
+    {"5 6 7\n", ", { unit = \"ms\" }", 0, 0, "values.csv:1: found \"5 6 7\", expected a number"},
+    {"5\n-1\n", ", { unit = \"ms\" }", 0, 0,
+     "links.latency has values below 0, but must not be negative; the smallest one is -1ms"},
     {"5\n", ", { unit = \"ms\" }", 0, 0,
      "the file for empirical() has 1 value, but needs 2 to 1000000"},
 };

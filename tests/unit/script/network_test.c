@@ -217,6 +217,9 @@ static const struct {
     {"from,A\nA,0\nB,0\n", "data.csv:3: found \"B\", expected only one row for each place"},
     {"from,A\nB,0\n", "data.csv:2: found \"B\", expected the name in column 2 of the first row, "
                       "spelt in the same way"},
+    {"# from,A,B\nA,0,9\nB,1,0\n",
+     "data.csv:3: found \"B\", expected the name in column 2 of the first row, spelt in the same "
+     "way; line 1 begins with #, so it is a comment"},
     {"from;A\nA;0,5\n",
      "data.csv:1: found \"from;A\", expected commas between the cells, and points in the numbers"},
     {"from,A\nA,x\n", "data.csv:2: found \"x\", expected a number of at least 0"},
