@@ -47,8 +47,10 @@ function indexRun(run) {
 /* A failed assert() of a process has only a note, and none in older traces. It has ended the run, so only the list of the processes follows it. */
 function addFailedAssertion(run) {
     const { status, explanation, kept, records, ended } = run.about;
-    if (status === 'check' && explanation.startsWith('an assertion failed') && kept === records && run.count > 0) {
-        const last = run.kind.findLastIndex((kind) => kind !== KIND.PROCESS), index = run.at[last] === ended ? last : run.count - 1;
+    const last = run.kind.findLastIndex((kind) => kind !== KIND.PROCESS);
+    const hasNote = run.kind[last] === KIND.NOTE && run.at[last] === ended && bodyOf(run, last) === 'assert() has failed';
+    if (status === 'check' && explanation.startsWith('an assertion failed') && (kept === records || hasNote) && run.count > 0) {
+        const index = run.at[last] === ended ? last : run.count - 1;
         run.violations.push({ index, at: ended, property: 'assertion failed', reason: explanation });
     }
 }

@@ -398,6 +398,11 @@ function notedFaultsAreNamed() {
     equal(causes(`local a = algorithm { name = "a", provides = "a", requests = { PUT = {} }, stable = { saved = 0 }, on_request = { PUT = function(me) me.saved = 1 assert(me:sync()) end } }
         return scenario { nodes = 1, run = a {}, duration = "1s", faults = { at("5ms", disk(0, { full = true })), at("7ms", request(0, "PUT")) } }`),
     'a sync of the disk of node 0 failed at 7.00 ms.', 'so is a failed sync');
+    const twoKills = `return scenario { nodes = 2, run = channel.mailbox {}, faults = { at("2ms", kill("server")), at("4ms", kill("idle")) }, processes = {
+        process(1, { name = "server" }, function(p) p:sleep("3ms") p:send(0, "x") end), process(0, { name = "idle" }, function(p) p:sleep("1s") end),
+        process(0, function(p) assert(p:receive({ timeout = "9ms" })) end) } }`;
+    equal(causes(twoKills), 'server was killed by SIGKILL at 2.00 ms. Another possible cause: idle was killed by SIGKILL at 4.00 ms.', 'a later kill does not hide one on another node');
+    claim(explanationOf(runOfText('noted', twoKills, '--from', '3ms')).startsWith('An assertion failed'), 'a part of a run explains a failed assertion, too');
 }
 
 /* Scenarios with several services, whose clients have nothing to do with each other. */
