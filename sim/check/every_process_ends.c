@@ -292,13 +292,10 @@ static bool name_fault(const process_graph *g, const world *w, GString *text)
     return false;
 }
 
-/* Returns true, and the wait, if the process is stuck and any node could have ended that. A
- * datagram is a message of the transport below, which does not repeat it. */
-static bool waits_for_any_node(const world *w, const process *p, endless_wait *wait)
+/* Returns true, and the wait, if the process is stuck and any node could have ended that. */
+static bool waits_for_any_node(const process *p, endless_wait *wait)
 {
-    const uint32_t others = p->body.object >= STACK_MAX ? 0
-                            : p->blocked.is_of_server   ? ~setbacks_components(w, p->body.object)
-                                                        : ~(UINT32_C(1) << p->body.object);
+    const uint32_t others = p->body.object < STACK_MAX ? ~(UINT32_C(1) << p->body.object) : 0;
     *wait = (endless_wait){p->node,           NOBODY, p->hopeless, UINT64_MAX, .ignored = others,
                            .is_unasked = true};
     return p->is_stuck && p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_ANY;
@@ -310,7 +307,7 @@ static void date_loops(process_graph *g, const world *w)
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
         endless_wait wait;
-        if (p->step == PROCESS_REPEATS && waits_for_any_node(w, p, &wait) &&
+        if (p->step == PROCESS_REPEATS && waits_for_any_node(p, &wait) &&
             world_allows_check(w, g->nodes)) {
             closeness closest;
             const moment_of_run fault = setbacks_date(g->setbacks, w, &wait, &closest);
@@ -324,7 +321,7 @@ static bool name_earlier_fault(const process_graph *g, const world *w, GString *
 {
     for (guint i = 0; i < g->processes->len; i++) {
         endless_wait wait;
-        if (waits_for_any_node(w, process_at(g, i), &wait)) {
+        if (waits_for_any_node(process_at(g, i), &wait)) {
             closeness closest;
             setbacks_date(g->setbacks, w, &wait, &closest);
             if (closest != NO_FAULT) {
@@ -336,22 +333,32 @@ static bool name_earlier_fault(const process_graph *g, const world *w, GString *
     return false;
 }
 
+/* Nothing repeats a lost datagram, so its sender can wait for the answer for ever. */
+static bool name_lost_query(const process_graph *g, const world *w, GString *text)
+{
+    for (guint i = 0; i < g->processes->len; i++) {
+        const process *p = process_at(g, i);
+        if (p->is_stuck && p->body.awaits == AWAITS_ANSWER && p->blocked.reads_datagram &&
+            setbacks_name_sent(g->setbacks, w, p->node, p->body.object, text)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Returns the words for a fault that can explain this wait, to be freed; NULL: there is none.
  * If only certain processes can end a wait, the reason already says what became of them. */
 static char *noted_cause(const process_graph *g, const process *p, uint64_t *number)
 {
-    const bool is_recent = g->last_warning.when.record > p->blocked.since.record;
-    const noted_fault *warning = is_recent ? &g->last_warning : &g->warnings[p->node];
-    const noted_fault *kill = &g->kill;
+    const noted_fault *warning = &g->warnings[p->node], *kill = &g->kill;
     const bool awaits_any = p->blocked.scope == BLOCKED_BY_ANY;
     if (!p->is_stuck || p->body.awaits != AWAITS_ANSWER) {
         return NULL;
     }
     if (awaits_any && warning->text) {
         *number = warning->when.record;
-        return g_strdup_printf(POSSIBLE_CAUSE "node %" PRIu32 " reported at %s that %s; ",
-                               warning->node, duration_format(warning->when.at).text,
-                               warning->text);
+        return g_strdup_printf(POSSIBLE_CAUSE "node %" PRIu32 " reported at %s that %s; ", p->node,
+                               duration_format(warning->when.at).text, warning->text);
     }
     const bool awaits_its_node = p->blocked.scope == BLOCKED_BY_NODE && !p->blocked.is_taken;
     if ((awaits_any || (awaits_its_node && p->node == kill->node)) && kill->text) {
@@ -594,7 +601,7 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
     const bool awaits_message = first && first->body.awaits == AWAITS_ANSWER;
     if (stuck > 0 && !name_fault(g, w, text) &&
         !setbacks_name_crash(g->setbacks, w, since.record, awaits_message, text)) {
-        if (!name_earlier_fault(g, w, text)) {
+        if (!name_earlier_fault(g, w, text) && !name_lost_query(g, w, text)) {
             name_noted_fault(g, end.notes, text);
         }
         if (has_stuck_worker(g)) {

@@ -118,7 +118,6 @@ void process_graph_free(process_graph *g)
     }
     g_free(g->warnings);
     g_free(g->last_crashes);
-    g_free(g->last_warning.text);
     g_free(g->kill.text);
     g_free(g);
 }
@@ -168,13 +167,9 @@ static void read_note(process_graph *g, const world *w, const record *r)
 {
     if (notes_is_kill(r)) {
         keep_note(&g->kill, r, r->size - strlen(KILL_NOTE));
-    } else if (notes_is_warning(w, r)) {
+    } else if (notes_is_warning(w, r) && g->warnings[r->node].text == NULL) {
         const char *text = r->body, *advice = memchr(text, ';', r->size);
-        const size_t size = advice ? (size_t)(advice - text) : r->size;
-        keep_note(&g->last_warning, r, size);
-        if (g->warnings[r->node].text == NULL) {
-            keep_note(&g->warnings[r->node], r, size);
-        }
+        keep_note(&g->warnings[r->node], r, advice ? (size_t)(advice - text) : r->size);
     }
 }
 

@@ -96,7 +96,6 @@ typedef struct process_graph {
     noted_fault kill;            /* the last one */
     moment_of_run *last_crashes; /* by node; record 0: none */
     noted_fault *warnings;       /* by node: the first one */
-    noted_fault last_warning;    /* of any node */
     int64_t reported_at;         /* the time at which `processes` are described */
     bool loops_can_end; /* assume that a process of another node changes a variable of each loop */
     bool earlier_is_for_message; /* the wait of the next field is for a message or a stream */

@@ -159,6 +159,10 @@ bool setbacks_has_lost(const setbacks *s, uint32_t node, uint64_t since);
 bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,
                         bool is_repeated, GString *text);
 
+/* The same for a message from this node. */
+bool setbacks_name_sent(const setbacks *s, const world *w, uint32_t node, uint32_t component,
+                        GString *text);
+
 /* The same if the record with this number is a crash. `awaits_message`: the wait is only for a
  * message, which the node might never have sent. Then the crash can be just a possible cause. */
 bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, bool awaits_message,

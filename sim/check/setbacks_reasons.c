@@ -431,6 +431,30 @@ bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32
     return result.found.number > 0;
 }
 
+static void consider_sent(void *context, uint64_t way, int64_t unused)
+{
+    (void)unused;
+    search *s = context;
+    const record *r = &((const losses *)map_find(&s->of->lost, way))->first.record;
+    if (r->node == s->node && !(s->ignored >> r->component & 1)) {
+        consider(s, r);
+    }
+}
+
+bool setbacks_name_sent(const setbacks *s, const world *w, uint32_t node, uint32_t component,
+                        GString *text)
+{
+    search result = {.of = s,
+                     .world = w,
+                     .node = node,
+                     .ignored = ~setbacks_components(w, component)};
+    map_each(&s->lost, consider_sent, &result);
+    if (result.found.number > 0) {
+        prepend_cause(s, w, &result.found, true, text);
+    }
+    return result.found.number > 0;
+}
+
 const record *setbacks_crash(const setbacks *s, uint64_t number)
 {
     for (guint i = 0; i < s->stops->len; i++) {

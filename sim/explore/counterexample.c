@@ -366,12 +366,15 @@ static bool ends_crash_in_step(const exploration *x, guint i)
            step_at(x, before - 1)->crashes;
 }
 
-/* The node crashes in step i. Is it still down after the last step, although --faults lets no node
- * stay down? */
+/* The node crashes in step i. Is it still down after the last step, although --faults does not let
+ * it stay down? */
 static bool owes_restart(const exploration *x, guint i)
 {
-    return x->options.crashes == x->options.restarts &&
-           next_restart(x, step_at(x, i)->node, i) == x->result.steps->len;
+    const search_options *o = &x->options;
+    const uint32_t node = step_at(x, i)->node;
+    const bool can_stay =
+        o->crashes > o->restarts && (o->crash_nodes == 0 || o->crash_nodes >> node & 1);
+    return !can_stay && next_restart(x, node, i) == x->result.steps->len;
 }
 
 /* Such a node starts again after the last step, never in its instant. */

@@ -333,11 +333,13 @@ static void append_last_remark(program *p, GString *reply)
         while (size > 0 && (error[size] & 0xC0) == 0x80) { /* inside a character of UTF-8 */
             size--;
         }
-        g_string_append_printf(reply, ": %.*s ... %s", (int)size, error, last);
+        g_string_append_printf(reply, ": %.*s", (int)size, error);
+        append_python_line(lines, error, reply);
+        g_string_append_printf(reply, " ... %s", last);
     } else if (last) {
         g_string_append_printf(reply, ": %s", last);
+        append_python_line(lines, error, reply);
     }
-    append_python_line(lines, error, reply);
     g_strfreev(lines);
     g_free(text);
 }

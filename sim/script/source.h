@@ -109,7 +109,8 @@ bool source_compares_text(const source *s, const char *text);
 /* Returns true if `line` has this name without a call, and the source uses a variable of this name
  * only in calls and comparisons. */
 bool source_only_compares(const source *s, int line, const char *name);
-/* Returns true if `line` has `= name` or `= ..., name`, and no comparison with nil after it. */
+/* Returns true if `line` has `= name` or `= ..., name`, and no comparison with nil after it. The
+ * `=` can be in the line before. */
 bool source_assigns_call(const source *s, int line, const char *name);
 /* Returns true if this name is in the source, outside of strings and comments. */
 bool source_mentions(const source *s, const char *name);

@@ -523,15 +523,15 @@ bool source_assigns_call(const source *s, int line, const char *name)
     if (source_is_spent(s)) { /* a run can ask very often */
         return true;
     }
-    const size_t end = source_line_start(s, line + 1);
+    const size_t start = source_line_start(s, line), end = source_line_start(s, line + 1);
     source_token t, last = {0};
     bool has_assignment = false, assigns = false;
-    for (size_t at = source_line_start(s, line); next_token(s, at, &t) && t.at < end;
+    for (size_t at = source_line_start(s, MAX(line - 1, 1)); next_token(s, at, &t) && t.at < end;
          at = t.at + t.size, last = t) {
         const bool follows_sign = token_is(s, &last, "=") && !is_comparison(s, &last);
         has_assignment |= follows_sign;
-        assigns |=
-            token_is(s, &t, name) && (follows_sign || (has_assignment && token_is(s, &last, ",")));
+        assigns |= t.at >= start && token_is(s, &t, name) &&
+                   (follows_sign || (has_assignment && token_is(s, &last, ",")));
         if (assigns && token_is(s, &t, "nil") && is_comparison(s, &last)) {
             return false;
         }

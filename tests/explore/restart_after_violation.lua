@@ -1,5 +1,6 @@
 -- The violation comes while node 0 is down. It may not stay down, so the file restarts it.
 -- explore --faults 'restart 1 of 0' | 1 | nobody_gives_up +violated
+-- explore --faults 'crash 1 of 1, restart 1 of 0' | 1 | nobody_gives_up +violated
 -- written | after_sends = 0, lasts =
 -- repaired | --set patient=true
 local patient = param("patient", false)

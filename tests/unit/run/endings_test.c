@@ -15,12 +15,13 @@
 #define A(body) "process(0, { name = \"a\" }, function(p) " body " end),\n"
 #define B(body) "process(0, { name = \"b\" }, function(p) " body " end),\n"
 #define B_ON_1(body) "process(1, { name = \"b\" }, function(p) " body " end),\n"
-#define DATAGRAMS "nodes = 2, run = channel.socket { transport = transport.sliding_window {} }"
-#define QUERY_TO(port)                                                                             \
-    A("local s = p:socket('internet', 'datagram') p:sleep('20ms') p:send_to(s, 1, " port           \
-      ", 'query') p:receive_from(s)")                                                              \
-    B_ON_1("local s = p:socket('internet', 'datagram') p:bind(s, 53) p:serve() p:send_to(s, 0, "   \
-           "99, 'log') p:receive_from(s)")
+#define DATAGRAMS "nodes = 3, run = channel.socket { transport = transport.sliding_window {} }"
+/* b first sends a datagram that nobody receives. `log`: to this node. */
+#define QUERY(log)                                                                                 \
+    A("local s = p:socket('internet', 'datagram') p:sleep('20ms') p:send_to(s, 1, 53, 'query') "   \
+      "p:receive_from(s)")                                                                         \
+    B_ON_1("local s = p:socket('internet', 'datagram') p:bind(s, 53) p:serve() p:send_to(s, " #log \
+           ", 99, 'log') p:receive_from(s)")
 #define COUNT(step) "for _ = 1, 1e9 do " step " end"
 #define CLOCK "process(0, { name = \"clock\" }, function(p) " COUNT("p:sleep(\"1ms\")") " end),\n"
 #define V "local v = p:attach('v', 'rw', { atomic = true }) "
@@ -531,12 +532,11 @@ static const struct ending {
      VERDICT_VIOLATED,
      "possible cause: node 0 reported at 1.00 ms that the mailbox is full: a text from node 1 is "
      "lost; a (line 2) waits"},
-    {"a query in a datagram that is lost", DATAGRAMS ", faults = { drop('DATAGRAM', nth(2)) }",
-     QUERY_TO("53"), VERDICT_VIOLATED,
-     "possible cause: the DATAGRAM from node 0 to node 1 was lost"},
-    {"a query for the wrong port, after a harmless warning", DATAGRAMS, QUERY_TO("54"),
-     VERDICT_VIOLATED,
-     "possible cause: node 1 reported at 21.0 ms that no socket receives at port 54"},
+    {"a query in a datagram that is lost", DATAGRAMS ", faults = { drop('DATAGRAM', nth(3)) }",
+     QUERY(0), VERDICT_VIOLATED, "possible cause: the DATAGRAM from node 0 to node 1 was lost"},
+    {"a lost datagram of another node",
+     DATAGRAMS ", faults = { drop('DATAGRAM', nth(1)), at('9ms', kill('b')) }", QUERY(2),
+     VERDICT_VIOLATED, "possible cause: b was killed"},
     {"a sender that is killed", MAIL ", faults = { at('3ms', kill('b')) }",
      A("p:receive()") B_ON_1("p:sleep('5ms') p:send(0, 'x')"), VERDICT_VIOLATED,
      "possible cause: b was killed at 3.00 ms; a (line 2) waits"},

@@ -473,6 +473,7 @@ Test (explain_mistakes, next_is_no_test_for_an_empty_per_node) {
     expect_words(AT_BOOT("me:note(tostring(next(me.set)))"), "write :count() == 0", true);
     expect_words(AT_BOOT("while me.id >= 0 and next(me.set) do end"), "write :count() == 0", true);
     expect_words(AT_BOOT("if next(me.set) then end"), "write :count() == 0", true);
+    expect_words(AT_BOOT("local k, v =\n next(me.set)"), "write :count() == 0", false);
     expect_words(AT_BOOT("local is = next((me.set)) ~= nil"), "write :count() == 0", true);
     expect_words(AT_BOOT("local t, k = {}, next(me.set) local v = select(2, next(me.set))"),
                  "no events are left", true);
