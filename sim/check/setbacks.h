@@ -96,7 +96,8 @@ typedef enum closeness {
     FAULT_NEAR, /* nothing of this speaks against it */
     /* The request has led to the lost message, or the node held the resource. In a common wait: the
      * lost message was for the node that waits, or this node is still paused, or it has left
-     * the right leader during a pause of that leader that still lasts. */
+     * the right leader during a pause of that leader that still lasts; or a node has crashed within
+     * the handlers of the broadcast. */
     FAULT_DIRECT
 } closeness;
 

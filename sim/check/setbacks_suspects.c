@@ -37,11 +37,22 @@ static bool follows_disagreement(const endless_wait *wait, const record *r)
     return wait->is_election && is_outage && r->number > wait->since.record;
 }
 
+/* Has the node crashed within the handlers of the request that all nodes wait for, such as a
+ * broadcast? Then messages are missing, although no record shows a loss. */
+static bool cuts_request(const setbacks *s, const endless_wait *wait, const record *r)
+{
+    return s->is_separate && wait->is_common && r->kind == RECORD_CRASH &&
+           r->cause >= wait->since.record && r->at == wait->since.at;
+}
+
 static closeness closeness_of_stop(const setbacks *s, const world *w, const endless_wait *wait,
                                    const record *r)
 {
     if (follows_disagreement(wait, r)) {
         return FAULT_REMOTE;
+    }
+    if (cuts_request(s, wait, r)) {
+        return FAULT_DIRECT;
     }
     uint64_t last_message = followups_last_message(s->followups, r->node);
     bool takes_part = r->node == wait->node || last_message > wait->since.record;

@@ -378,16 +378,28 @@ Test (explain_losses, the_crash_of_a_node_without_messages_does_not_date_the_vio
     outcome_clear(&o);
 }
 
+#define BEST_EFFORT(faults)                                                                        \
+    "local b = algorithm { name = 'b', promises = { 'reliable_delivery' }, "                       \
+    "provides = 'broadcast', requests = { BROADCAST = { value = 0 } }, "                           \
+    "indications = { DELIVER = { value = 0 } }, messages = { DATA = { value = 0 } }, "             \
+    "on_request = { BROADCAST = function(me, m) me:broadcast('DATA', m) end }, "                   \
+    "on_message = { DATA = function(me, m) me:indicate('DELIVER', m) end } } "                     \
+    "return scenario { nodes = 3, run = b {}, duration = '1s', faults = { " faults " } }"
+
 Test (explain_losses, a_crash_is_only_a_possible_cause_of_a_missing_delivery) {
-    expect_words(
-        "local b = algorithm { name = 'b', promises = { 'reliable_delivery' }, "
-        "provides = 'broadcast', requests = { BROADCAST = { value = 0 } }, "
-        "indications = { DELIVER = { value = 0 } }, messages = { DATA = { value = 0 } }, "
-        "on_request = { BROADCAST = function(me, m) me:broadcast('DATA', m) end }, "
-        "on_message = { DATA = function(me, m) me:indicate('DELIVER', m) end } } "
-        "return scenario { nodes = 3, run = b {}, duration = '1s', faults = { at(0, crash(2)), "
-        "at('1ms', request(0, 'BROADCAST', { value = 7 })) } }",
-        "possible cause: node 2 crashed at 0; node 0 has never delivered 7", true);
+    expect_words(BEST_EFFORT("at(0, crash(2)), at('1ms', request(0, 'BROADCAST', { value = 7 }))"),
+                 "possible cause: node 2 crashed at 0; node 0 has never delivered 7", true);
+}
+
+Test (explain_losses, a_crash_within_a_broadcast_comes_before_a_later_one) {
+    outcome o =
+        perform(BEST_EFFORT(
+                    "at('1ms', crash(0, { after_sends = 1, immediately = true, lasts = '5ms' }), "
+                    "request(0, 'BROADCAST', { value = 7 })), at('9ms', crash(0, { lasts = '5ms' "
+                    "}), request(1, 'BROADCAST', { value = 8 }))"),
+                1, NULL);
+    cr_expect_eq(verdict_of(&o, "reliable_delivery")->finding.at, DASIM_MS);
+    outcome_clear(&o);
 }
 
 Test (explain_losses, a_harmless_first_crash_does_not_hide_a_later_one) {
