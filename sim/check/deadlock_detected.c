@@ -24,6 +24,7 @@ typedef struct detection {
     ended_cycle *given_up;     /* by node: the last one, see begin_of_retries() */
     uint64_t *releases;        /* by resource: the record of the last one */
     int64_t *requested_at;     /* by node: the time of its last request */
+    uint32_t *requested;       /* by node: the resource of that request */
     moment_of_run *last_waits; /* by node: when one of its clients last began to wait */
     /* The shortest wait for a grant that was not immediate; 0: there was none. It stands for the
      * delays of messages, because a trace does not contain the links. */
@@ -43,6 +44,7 @@ static void *make(const property *p, const world *w)
     self->given_up = g_new0(ended_cycle, world_nodes(w));
     self->releases = g_new0(uint64_t, self->resources);
     self->requested_at = g_new0(int64_t, world_nodes(w));
+    self->requested = g_new0(uint32_t, world_nodes(w));
     return self;
 }
 
@@ -118,11 +120,14 @@ static void keep_unreported(detection *self, const record *r)
     }
 }
 
-static void measure_round_trip(detection *self, lock_step step, const record *r)
+/* The grant for an earlier request of the node can come at any time after the last one. */
+static void measure_round_trip(detection *self, lock_step step, uint32_t resource, const record *r)
 {
     if (step == LOCK_ACQUIRE) {
         self->requested_at[r->node] = r->at;
-    } else if (step == LOCK_GRANTED && r->at > self->requested_at[r->node]) {
+        self->requested[r->node] = resource;
+    } else if (step == LOCK_GRANTED && resource == self->requested[r->node] &&
+               r->at > self->requested_at[r->node]) {
         int64_t waited = r->at - self->requested_at[r->node];
         self->round_trip = self->round_trip > 0 ? MIN(self->round_trip, waited) : waited;
     }
@@ -146,7 +151,7 @@ static void on_record(void *state, const world *w, const record *r)
     if (step == LOCK_RELEASE || step == LOCK_CRASH) {
         self->given_up[r->node] = (ended_cycle){0};
     }
-    measure_round_trip(self, step, r);
+    measure_round_trip(self, step, resource, r);
     recent_cycles_record(&self->recent, self->graph, step, r);
     if (step == LOCK_DEADLOCK) {
         if (wait_graph_node_may_be_in_cycle(self->graph, r->node) ||
@@ -311,6 +316,7 @@ static void destroy(void *state)
     g_free(self->given_up);
     g_free(self->releases);
     g_free(self->requested_at);
+    g_free(self->requested);
     g_free(self);
 }
 

@@ -67,6 +67,18 @@ Test (explain_processes, the_time_for_a_report_of_a_deadlock_includes_its_messag
     expect_words(ENDED("1ms", "1s", "nil", "at('3s', crash(1))"), "deadlock_detected holds", true);
 }
 
+Test (explain_processes, a_grant_for_an_earlier_request_is_no_short_round_trip) {
+    expect_words(
+        "local function both(a, b) return function(p) p:sleep('100ms') p:lock(a) p:sleep('5ms') "
+        "if p:lock(b, { timeout = '30ms' }) then p:unlock(b) end p:unlock(a) end end "
+        "return scenario { nodes = 4, resources = 4, preempt = false, links = { latency = '20ms', "
+        "fifo = true }, "
+        "run = mutex.chandy_misra_haas { mutex = mutex.coordinator {}, delay = '0ms' }, "
+        "processes = { process(1, both(0, 1)), process(2, both(1, 0)), process(3, function(p) "
+        "p:lock(2, { timeout = '39.9ms' }) p:lock(3) p:unlock(3) end) } }",
+        "deadlock_detected holds", true);
+}
+
 Test (explain_processes, a_kill_or_timeout_does_not_hide_the_deadlock_that_it_ends) {
     static const char doubt[] = "deadlock_detected inconclusive";
     expect_words(ENDED("50ms", "1ms", "nil", "at('5s', kill('a'))"), doubt, true);
