@@ -27,7 +27,7 @@
  * - A fault counts if it is in the causal past of the violation, or kept such a message away. A pause must have delayed something.
  * - A crash, pause or lost message that the property itself names comes first. So does the crash in which a node
  *   has forgotten the request that is granted later, and a crash whose recovery is the violation.
- * - A kill, or a failed sync in the causal past, stands beside the best reason, and before a pause that had ended earlier.
+ * - A kill or a failed sync in the causal past stands beside the best reason, and before a pause that had ended earlier. Other kills come last.
  * - A fault counts if the property says that it still lasts, because it can be the true reason.
  * - What befell a message explains little if the node that it concerns has lost its state in a crash since, or, for a
  *   lost message, if a later one of the same kind has reached the node.
@@ -714,21 +714,23 @@ function withRecentBeside(run, scene, reasons) {
 
 const isFailedSync = (run, i) => run.kind[i] === KIND.NOTE && bodyOf(run, i).startsWith('the disk has not stored the state');
 
-/* The first and the last record of a kill, and the same of a failed sync. A killed process can be missed on any node. The
- * properties of locks and elections name a kill themselves, and a sync matters to them only if its node crashes afterwards. */
+/* The first and the last kill in the causal past, and the same of a failed sync. A killed process can also be missed on another node, so
+ * those kills follow, with `isRemote`. The properties of locks and elections name a kill themselves, and a sync matters to them only
+ * if its node crashes afterwards. */
 function notedFaults(run, scene) {
-    const isOfService = scene.hasHolders || scene.isElection, kills = [], syncs = [];
+    const isOfService = scene.hasHolders || scene.isElection, kills = [], syncs = [], remote = [];
     const lastCrashes = new Map(run.faults.filter(({ what, from }) => what === 'down' && from <= scene.index).map(({ node, from }) => [node, from]));
-    const syncMatters = (i, node) => (isOfService ? i < lastCrashes.get(node) : true) && (i <= scene.reach[node] || scene.nodes.includes(node));
     for (let i = 0; i <= scene.index; i++) {
+        const node = run.node[i], isRemote = i > scene.reach[node] && !scene.nodes.includes(node);
         if (isKill(run, i) && !isOfService) {
-            kills.push({ kind: 'kill', index: i });
-        } else if (isFailedSync(run, i) && syncMatters(i, run.node[i])) {
+            (isRemote ? remote : kills).push({ kind: 'kill', index: i, isRemote });
+        } else if (isFailedSync(run, i) && !isRemote && (!isOfService || i < lastCrashes.get(node))) {
             syncs.push({ kind: 'sync', index: i });
         }
     }
-    return [kills, syncs].flatMap((all) => all.filter((_, i) => i === 0 || i === all.length - 1))
-        .map((reason) => ({ ...reason, weight: WEIGHTS.crash, at: run.at[reason.index] })).sort((a, b) => a.index - b.index);
+    const ends = (all) => all.filter((_, i) => i === 0 || i === all.length - 1);
+    return [...[...ends(kills), ...ends(syncs)].sort((a, b) => a.index - b.index), ...ends(remote)]
+        .map((reason) => ({ ...reason, weight: WEIGHTS.crash, at: run.at[reason.index] }));
 }
 
 /* Only notes show a kill and a failed sync. The properties about waits name them themselves. */
@@ -737,7 +739,8 @@ function withNotedFaults(run, scene, reasons) {
     if (noted.length === 0) {
         return reasons;
     }
-    const best = reasons.slice(0, 1), isWeak = ({ kind, fault, weight }) => weight < WEIGHTS.crash || (kind === 'pause' && !fault.lasts && fault.to < noted.at(-1).index);
+    const best = reasons.slice(0, 1), last = noted.findLast(({ isRemote }) => !isRemote);
+    const isWeak = ({ kind, fault, weight }) => last && (weight < WEIGHTS.crash || (kind === 'pause' && !fault.lasts && fault.to < last.index));
     const [first, ...others] = best.every(isWeak) ? [...noted, ...best] : [...best, ...noted];
     return [first, ...others.map((reason) => ({ ...reason, isAlternative: reason.weight > WEIGHTS.inFlight - 20 })), ...reasons.slice(1)];
 }

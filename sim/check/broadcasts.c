@@ -252,7 +252,8 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
     }
     setbacks_begin_reason(self->setbacks, end);
     const uint64_t begin = m->request > 0 ? m->request : m->record;
-    endless_wait wait = {node, NOBODY, since, begin, .is_common = true, .request = m->request};
+    endless_wait wait =
+        {node, NOBODY, since, begin, .is_common = true, .request = m->request, .sender = m->sender};
     since = setbacks_find(self->setbacks, w, &wait, text);
     return finding_at_end(end, since.record, since.at, text);
 }

@@ -640,7 +640,7 @@ static void judge_instance(const deciding *self, const world *w, guint position,
     g_string_append_printf(text, " since the first %s at %s", self->reader.request->name,
                            duration_format(since.at).text);
     setbacks_begin_reason(self->setbacks, end);
-    endless_wait wait = {first, NOBODY, since, since.record, .is_common = true};
+    endless_wait wait = {first, NOBODY, since, since.record, .is_common = true, .sender = NOBODY};
     const moment_of_run hopeless = setbacks_find(self->setbacks, w, &wait, text);
     *result = finding_at_end(end, hopeless.record, hopeless.at, text);
     pace_doubt(&self->pace, w, self->reader.component, since.at, end, result);

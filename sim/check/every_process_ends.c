@@ -333,10 +333,11 @@ static bool name_earlier_fault(const process_graph *g, const world *w, GString *
     return false;
 }
 
-/* Nothing repeats a lost datagram, so its sender can wait for the answer for ever. */
+/* Nothing repeats a lost datagram, so its sender can wait for the answer for ever. The loss can
+ * also be harmless, so a kill says more. */
 static bool name_lost_query(const process_graph *g, const world *w, GString *text)
 {
-    for (guint i = 0; i < g->processes->len; i++) {
+    for (guint i = 0; g->kill.text == NULL && i < g->processes->len; i++) {
         const process *p = process_at(g, i);
         if (p->is_stuck && p->body.awaits == AWAITS_ANSWER && p->blocked.reads_datagram &&
             setbacks_name_sent(g->setbacks, w, p->node, p->body.object, text)) {

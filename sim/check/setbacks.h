@@ -79,6 +79,7 @@ typedef struct endless_wait {
     /* With setbacks_separate(), if `since` is no request: the record of the request that has led to
      * it; 0: none is known. */
     uint64_t request;
+    uint32_t sender; /* of a common wait with setbacks_separate(): the node of `since`, or NOBODY */
     uint64_t release;       /* the record with which the last holder lost the resource; 0: none */
     bool has_earlier_cause; /* the caller names one, so a fault is only another possible cause */
 } endless_wait;

@@ -42,7 +42,7 @@ static bool follows_disagreement(const endless_wait *wait, const record *r)
 static bool cuts_request(const setbacks *s, const endless_wait *wait, const record *r)
 {
     return s->is_separate && wait->is_common && r->kind == RECORD_CRASH &&
-           r->cause >= wait->since.record && r->at == wait->since.at;
+           r->node == wait->sender && r->cause >= wait->since.record && r->at == wait->since.at;
 }
 
 static closeness closeness_of_stop(const setbacks *s, const world *w, const endless_wait *wait,

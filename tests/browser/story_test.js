@@ -401,7 +401,7 @@ function notedFaultsAreNamed() {
     const twoKills = `return scenario { nodes = 2, run = channel.mailbox {}, faults = { at("2ms", kill("server")), at("4ms", kill("idle")) }, processes = {
         process(1, { name = "server" }, function(p) p:sleep("3ms") p:send(0, "x") end), process(0, { name = "idle" }, function(p) p:sleep("1s") end),
         process(0, function(p) assert(p:receive({ timeout = "9ms" })) end) } }`;
-    equal(causes(twoKills), 'server was killed by SIGKILL at 2.00 ms. Another possible cause: idle was killed by SIGKILL at 4.00 ms.', 'a later kill does not hide one on another node');
+    equal(causes(twoKills), 'idle was killed by SIGKILL at 4.00 ms. Another possible cause: server was killed by SIGKILL at 2.00 ms.', 'a later kill does not hide one on another node');
     claim(explanationOf(runOfText('noted', twoKills, '--from', '3ms')).startsWith('An assertion failed'), 'a part of a run explains a failed assertion, too');
 }
 

@@ -402,6 +402,13 @@ Test (explain_losses, a_crash_within_a_broadcast_comes_before_a_later_one) {
     outcome_clear(&o);
 }
 
+Test (explain_losses, a_crash_within_another_broadcast_hides_no_loss) {
+    expect_words(BEST_EFFORT("at(0, cut(0, 1)), at('1ms', request(0, 'BROADCAST', { value = 7 }), "
+                             "crash(2, { after_sends = 0, immediately = true }), request(2, "
+                             "'BROADCAST', { value = 8 }))"),
+                 "possible cause: the DATA from node 0 to node 1 was lost", true);
+}
+
 Test (explain_losses, a_harmless_first_crash_does_not_hide_a_later_one) {
     expect_words(LOCK("coordinator {}", "at('1ms', crash(2, { lasts = '1ms' })), "
                                         "at('70ms', crash(0, { lasts = '1ms' }))"),
