@@ -5,8 +5,11 @@ VERSION   := 0.1.0
 BUILD_DIR ?= build
 PREFIX    ?= /usr/local
 DESTDIR   ?=
+# dasim is written in C23; .ci/tool.sh has the versions. Debian 12 has no such gcc, but it has clang.
+export GCC   := $(shell .ci/tool.sh gcc)
+export CLANG := $(shell .ci/tool.sh clang)
 ifeq ($(origin CC),default)
-CC        := gcc
+CC        := $(if $(shell command -v $(GCC)),$(GCC),$(CLANG))
 endif
 CFLAGS    ?= $(if $(DEBUG),-O0 -g3,-O2 -g)
 # The scenarios that `make demo` runs.
@@ -80,8 +83,9 @@ DEPEND = -MMD -MP -MT $(patsubst $(BUILD_DIR)/%,\$${BUILD_DIR}/%,$@)
 # No contraction of a*b+c: results must not depend on the processor. No vectors for the members of
 # structures: to put them together takes longer than to store them one by one. Each function begins
 # a cache line: otherwise a change in one function moves the others, and the speed by up to 3 %.
-COMMON = -std=gnu17 $(WARNINGS) $(CFLAGS) -ffp-contract=off -fno-tree-slp-vectorize \
-         -falign-functions=64 $(INSTRUMENTS) $(DEPEND) -Iinclude
+# Without its option, gcc need not set more than the first member of a union to {0}.
+COMMON = -std=gnu23 $(WARNINGS) $(CFLAGS) -ffp-contract=off -fno-tree-slp-vectorize \
+         -falign-functions=64 $(ZERO_UNIONS) $(INSTRUMENTS) $(DEPEND) -Iinclude
 HOST_CFLAGS = $(COMMON) -Isim -DDASIM_VERSION='"$(VERSION)"' \
     $(if $(strip $(INSTRUMENTS)),-DDASIM_INSTRUMENTED) $(HASH_CFLAGS) \
     $(if $(filter $(MAIN),$<),-include $(BUILD_DIR)/commit.h) \
@@ -108,6 +112,8 @@ PROGRAM_LIBS := $(if $(filter-out /%,$(archives)),$(HOST_LIBS),$(LUA) -Wl,--star
 
 # $(call accepts,FLAG): the flag if the compiler knows it.
 accepts = $(shell echo | $(CC) -Werror $(1) -x c -c -o /dev/null - 2>/dev/null && echo '$(1)')
+
+ZERO_UNIONS := $(call accepts,-fzero-init-padding-bits=unions)
 
 # A module links against no library, so a call of one by mistake fails here. dasim.pc has the same
 # flags. Code that uses a NULL pointer must crash, and an endless loop must not end; the compiler
@@ -227,7 +233,7 @@ lint: ## check which folder includes which, layout and formatting
 	$(Q)tests/lint.sh
 
 format: ## apply .clang-format to every C file
-	$(Q)clang-format -i $(shell find sim algorithms include tests -name '*.[ch]')
+	$(Q)$$(.ci/tool.sh clang-format) -i $(shell find sim algorithms include tests -name '*.[ch]')
 
 bench: all $(BENCH) $(BENCH_MODULES) $(BUILD_DIR)/dasim-unguarded ## measure the speed; PARTS="runs sweeps": only these
 	$(Q)$(BENCH) $(BUILD_DIR) $(BUILD_DIR)/bench.json $(PARTS)
@@ -265,7 +271,7 @@ test-sanitized: ## run all suites with the address and undefined-behaviour sanit
 	+$(Q)$(MAKE) test BUILD_DIR='$(BUILD_DIR)/sanitized' SANITIZE=address,undefined
 
 # The programs that read the inputs have sanitizers; the one that makes the corpus has none.
-FUZZ_COMPILERS := gcc clang
+FUZZ_COMPILERS := $(GCC) $(CLANG)
 fuzz: all ## read 10,000 damaged files of each kind with sanitizers of gcc and clang (INPUTS=0..N)
 	+$(Q)for compiler in $(FUZZ_COMPILERS); do $(MAKE) '$(BUILD_DIR)'/fuzz-$$compiler/fuzz \
 	    BUILD_DIR='$(BUILD_DIR)'/fuzz-$$compiler CC=$$compiler CFLAGS='-O1 -g' COVERAGE= \
@@ -277,7 +283,7 @@ fuzz: all ## read 10,000 damaged files of each kind with sanitizers of gcc and c
 coverage: ## measure the coverage of the tests; fails below 90 % of the lines
 	$(Q)find $(BUILD_DIR)/coverage -name '*.gcda' -delete 2>/dev/null || true
 	+$(Q)SKIP_SUITES='determinism install' $(MAKE) test BUILD_DIR='$(BUILD_DIR)/coverage' \
-	    CC=gcc CFLAGS='-O0 -g' COVERAGE=1 SANITIZE=
+	    CC=$(GCC) CFLAGS='-O0 -g' COVERAGE=1 SANITIZE=
 	$(Q)gcovr --root . --object-directory '$(BUILD_DIR)/coverage' --filter 'sim/' \
 	    --filter 'algorithms/' --exclude 'sim/plugin/module_' --exclude-unreachable-branches \
 	    --sort-percentage --fail-under-line 90 '$(BUILD_DIR)/coverage/obj'
@@ -298,7 +304,7 @@ help: ## print this list
 	    while IFS='|' read -r goal text; do printf '  %-12s %s\n' "$$goal" "$$text"; done
 	@echo
 	@printf '  %-12s %s\n' \
-	    BUILD_DIR 'folder for all results (default: build)' CC 'compiler (default: gcc; clang works, too)' \
+	    BUILD_DIR 'folder for all results (default: build)' CC 'GCC 16 (the default) or Clang 22, or later' \
 	    CFLAGS 'optimisation and debugging (default: -O2 -g)' DEBUG '1: -O0 -g3' \
 	    SANITIZE 'address,undefined: build with sanitizers' WERROR '1: warnings are errors' \
 	    PREFIX 'folder for make install (default: /usr/local)' DESTDIR 'put before PREFIX, for packagers' \
@@ -341,7 +347,7 @@ $(BUILD_DIR)/html_page.c: $(VIEWER)
 	$(Q)plots/viewer/join.sh >$(BUILD_DIR)/page.html
 	$(Q){ echo '#include <stddef.h>'; echo 'extern const unsigned char html_page[];'; \
 	    echo 'extern const size_t html_page_size;'; echo 'const unsigned char html_page[] = {'; \
-	    od -An -v -tu1 $(BUILD_DIR)/page.html | sed 's/  *\([0-9]*\)/\1,/g'; echo '};'; \
+	    echo '#embed "page.html"'; echo '};'; \
 	    echo 'const size_t html_page_size = sizeof html_page;'; } >$@
 
 # Files that are built into the program: scripts for `dasim plot`, examples for `dasim new`.
@@ -350,13 +356,13 @@ $(BUILD_DIR)/built_in_files.c: $(BUILT_IN)
 	$(call say,PAGE,$@)
 	@mkdir -p $(@D)
 	$(Q){ echo '#include "cli/built_in.h"'; echo 'const built_in_file built_in_files[] = {'; \
-	    for f in $^; do printf '    {"%s", (const char[]){' "$${f##*/}"; \
-	    od -An -v -tu1 $$f | sed 's/  *\([0-9]*\)/\1,/g'; echo '0}},'; done; echo '    {0, 0}};'; } >$@
+	    for f in $^; do printf '    {"%s", (const char[]){\n#embed <%s> suffix(,)\n    0}},\n' "$${f##*/}" $$f; \
+	    done; echo '    {}};'; } >$@
 
 $(BUILD_DIR)/obj/built_in_files.o: $(BUILD_DIR)/built_in_files.c $(STAMP)
 	$(call say,CC,$<)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(COMMON) -Isim -c -o $@ $<
+	$(Q)$(CC) $(COMMON) -Isim --embed-dir=. -c -o $@ $<
 
 # With PKG_CONFIG_PATH=build, modules can be built without an installed dasim.
 # Local variables of users' modules have the same values in each run, also before their first write.
@@ -397,15 +403,15 @@ $(FOREIGN_LAST): $(call object,$(FOREIGN_END))
 $(call object,$(FOREIGN_SOURCES) $(FOREIGN_END)): $(BUILD_DIR)/obj/%.o: %.c $(STAMP)
 	$(call say,CC,$<)
 	@mkdir -p $(@D)
-	$(Q)$(CC) -std=gnu17 $(WARNINGS) -O2 -fno-builtin -ffp-contract=off $(DEPEND) $(MODULE_CFLAGS) -Iinclude -Isim \
-	    -fno-optimize-sibling-calls -c -o $@ $<
+	$(Q)$(CC) -std=gnu23 $(WARNINGS) -O2 -fno-builtin -ffp-contract=off $(DEPEND) $(MODULE_CFLAGS) -Iinclude -Isim \
+	    $(ZERO_UNIONS) -fno-optimize-sibling-calls -c -o $@ $<
 
 # The compiler must not turn the loop of memcpy into a call of memcpy. Never instrumented: it goes
 # into modules that are built elsewhere.
 $(call object,$(MODULE_SOURCES)): $(BUILD_DIR)/obj/%.o: %.c $(STAMP)
 	$(call say,CC,$<)
 	@mkdir -p $(@D)
-	$(Q)$(CC) -std=gnu17 $(WARNINGS) -O2 -fno-builtin -ffreestanding $(DEPEND) -Isim \
+	$(Q)$(CC) -std=gnu23 $(WARNINGS) -O2 -fno-builtin -ffreestanding $(DEPEND) -Isim \
 	    $(call accepts,-fno-tree-loop-distribute-patterns) $(MODULE_CFLAGS) -c -o $@ $<
 
 $(BUILD_DIR)/obj/algorithms/%.o: algorithms/%.c $(STAMP)

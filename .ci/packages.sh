@@ -10,14 +10,16 @@
 #
 # Uses only a POSIX shell: a fresh system has no compiler and no pkg-config yet.
 set -u
-CC=${CC:-cc}
+tool=$(dirname "$0")/tool.sh
+CLANG=$("$tool" clang)
+[ -n "${CC:-}" ] || CC=$("$tool" gcc) || CC=$CLANG
 mode=$1
 shift
 
 missing=""
-want() # problem, Debian package
+want() # problem, Debian package if there is one
 {
-    missing="$missing $2"
+    missing="$missing${2:+ $2}"
     problems="${problems:-}
   $1"
 }
@@ -32,14 +34,24 @@ need_library() # pkg-config name, package
     pkg-config --exists "$1" 2>/dev/null || want "no library $1" "$2"
 }
 
+need_version() # name for tool.sh
+{
+    command=$("$tool" "$1") && return
+    case $1 in
+    clang*) want "no command $command" "$command" ;;
+    *) want "no $1 of version ${command##*-} or later; Debian 12 has no package for it" ;;
+    esac
+}
+
 # CC may contain arguments or a version, so only common compilers are mapped to their package.
 need_compiler()
 {
     set -- $CC
-    command -v "$1" >/dev/null 2>&1 || case $1 in
-    cc | gcc) want "no command $1" "gcc" ;;
-    *) want "no command $1" "$1" ;;
-    esac
+    if ! command -v "$1" >/dev/null 2>&1; then
+        [ "$1" = cc ] && want "no command cc" gcc || want "no command $1" "$1"
+    elif ! printf '#ifndef __has_embed\n#error\n#endif\n' | "$@" -std=gnu23 -E - >/dev/null 2>&1; then
+        want "$1 does not know C23; set CC to GCC 16 or Clang 22, or later"
+    fi
     [ -e /usr/include/stdio.h ] || [ "$(uname)" != Linux ] || want "no C library headers" libc6-dev
 }
 
@@ -57,30 +69,32 @@ need_lua()
     want "no static Lua 5.4 (liblua5.4.a)" liblua5.4-dev
 }
 
-# The package with the runtime libraries of clang. Each version of clang has its own.
-clang_runtime()
+# The packages that belong to clang have its version in their names.
+clang_version()
 {
-    version=$(clang -dumpversion 2>/dev/null || apt-cache depends clang 2>/dev/null |
-        sed -n 's/^ *Depends: clang-\([0-9]*\)$/\1/p')
-    echo "libclang-rt-${version%%.*}-dev"
+    version=$("$CLANG" -dumpversion 2>/dev/null || echo "${CLANG##*-}")
+    echo "${version%%.*}"
 }
 
 need_sanitizers()
 {
-    need_command clang clang
+    need_version gcc
+    need_version clang
     echo 'int main(void) { return 0; }' |
-        clang -fsanitize=address,undefined -x c -o /dev/null - 2>/dev/null ||
-        want "no sanitizers for clang" "$(clang_runtime)"
+        "$CLANG" -fsanitize=address,undefined -x c -o /dev/null - 2>/dev/null ||
+        want "no sanitizers for clang" "libclang-rt-$(clang_version)-dev"
 }
 
 # A compiler for WebAssembly.
 need_live()
 {
-    need_command clang clang
-    need_command wasm-ld lld
+    need_version clang
+    linker=$("$CLANG" -print-prog-name=wasm-ld 2>/dev/null)
+    "$linker" --version 2>/dev/null | grep -q "LLD $(clang_version)\\." ||
+        want "no wasm-ld for $CLANG" "lld-$(clang_version)"
     [ -e /usr/include/wasm32-wasi/stdio.h ] || want "no C library for WebAssembly" wasi-libc
-    [ -e "$(clang --target=wasm32-wasi -print-libgcc-file-name 2>/dev/null)" ] ||
-        want "no compiler library for WebAssembly" "$(clang_runtime)-wasm32"
+    [ -e "$("$CLANG" --target=wasm32-wasi -print-libgcc-file-name 2>/dev/null)" ] ||
+        want "no compiler library for WebAssembly" "libclang-rt-$(clang_version)-dev-wasm32"
     [ -e "${LUA_SOURCE:-}/src/lua.h" ] || need_command patch patch
     [ -e "${LUA_SOURCE:-}/src/lua.h" ] || need_command xz xz-utils
 }
@@ -104,11 +118,11 @@ look()
             ;;
         test)
             need_library criterion libcriterion-dev
-            need_command gcc gcc
-            need_command clang clang
+            need_command gcc gcc # any version, for modules of users
+            need_version clang
             ;;
         browser)
-            need_command node nodejs
+            need_version node
             need_command npm npm
             [ -n "${CHROMIUM:-}" ] || need_command chromium chromium
             [ -n "${FIREFOX:-}" ] || command -v firefox >/dev/null 2>&1 ||
@@ -131,13 +145,13 @@ look()
             [ -e /usr/include/raft.h ] || want "no library libraft" libraft-dev
             [ -e /usr/include/Judy.h ] || want "no library libJudy" libjudy-dev
             ;;
-        lint) need_command clang-format clang-format ;;
+        lint) need_version clang-format ;;
         mpi)
             need_command mpicc libopenmpi-dev
             need_command mpirun openmpi-bin
             ;;
         coverage)
-            need_command gcc gcc
+            need_version gcc
             need_command gcovr gcovr
             ;;
         esac
@@ -145,9 +159,9 @@ look()
 }
 
 look "$@"
-[ -z "$missing" ] && exit 0
+[ -z "$problems" ] && exit 0
 
-if [ "$mode" = install ] && command -v apt-get >/dev/null 2>&1; then
+if [ "$mode" = install ] && [ -n "$missing" ] && command -v apt-get >/dev/null 2>&1; then
     root=""
     [ "$(id -u)" -eq 0 ] || root=sudo
     if [ -z "$root" ] || command -v sudo >/dev/null 2>&1; then
@@ -157,7 +171,7 @@ if [ "$mode" = install ] && command -v apt-get >/dev/null 2>&1; then
             $root env DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends \
                 install $packages >/dev/null
         look "$@"
-        [ -z "$missing" ] && exit 0
+        [ -z "$problems" ] && exit 0
     fi
 fi
 
@@ -166,6 +180,7 @@ cat >&2 <<EOT
 Some programs or libraries are missing:$problems
 
 EOT
+[ -n "$missing" ] || exit 2
 if command -v apt-get >/dev/null 2>&1; then
     echo "This command installs them: sudo apt-get install $packages" >&2
     echo "\"make demo\" and \"make test\" install by themselves what they need." >&2

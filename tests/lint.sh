@@ -166,7 +166,7 @@ text()
 
 formatting()
 {
-    [ -z "$c_files" ] || printf '%s\n' $c_files | xargs -P "$(nproc)" -n 8 clang-format --dry-run 2>&1 |
+    [ -z "$c_files" ] || printf '%s\n' $c_files | xargs -P "$(nproc)" -n 8 "$(.ci/tool.sh clang-format)" --dry-run 2>&1 |
         sed -n 's/^\([^:]*:[0-9]*\):[0-9]*: warning: code should be clang-formatted.*/\1: not formatted, expected as "make format" does it/p'
 }
 

@@ -2,7 +2,7 @@
 # $(BUILD_DIR)/live/simulator.wasm.gz.
 LIVE_DIR  := $(BUILD_DIR)/live
 LIVE_FILE := $(LIVE_DIR)/simulator.wasm.gz
-LIVE_CC   := clang
+LIVE_CC   := $(CLANG)
 LUA_SOURCE ?= $(LIVE_DIR)/lua
 
 # What a page needs: not the files that load modules, read traces or write other formats.
@@ -19,7 +19,7 @@ live_object = $(patsubst %.c,$(LIVE_DIR)/obj/%.o,$(1))
 LIVE_OBJECTS := $(call live_object,$(LIVE_SOURCES) $(ALGORITHMS) $(ALGORITHM_PARTS)) \
                 $(LIVE_LUA:%=$(LIVE_DIR)/obj/lua/%.o)
 
-LIVE_FLAGS = --target=wasm32-wasi -Oz -g0 -std=gnu17 -ffp-contract=off $(DEPEND) -Iinclude -Isim \
+LIVE_FLAGS = --target=wasm32-wasi -Oz -g0 -std=gnu23 -ffp-contract=off $(DEPEND) -Iinclude -Isim \
              -I$(LIVE_DIR)/include -D_WASI_EMULATED_SIGNAL -D_WASI_EMULATED_MMAN \
              -DDASIM_VERSION='"$(VERSION)"'
 LIVE_HOST_FLAGS = $(LIVE_FLAGS) $(WARNINGS) -Isim/live/glib -I$(LUA_SOURCE)/src

@@ -113,7 +113,7 @@ static bool log_fits(const char *name, GError **error)
  * See "The Rollback Journal" in SQLite's description of its file format. */
 static bool journal_is_harmless(const char *name, GError **error)
 {
-    static const char magic[8] = "\xd9\xd5\x05\xf9\x20\xa1\x63\xd7";
+    [[gnu::nonstring]] static const char magic[8] = "\xd9\xd5\x05\xf9\x20\xa1\x63\xd7";
     struct {
         char magic[8];
         uint32_t records, nonce, pages, sector_size, page_size; /* big-endian */
