@@ -60,7 +60,7 @@ static size_t state_size(const dasim_config *config)
 
 #define MY ((state *)self->state)
 #define FILES (self->params[PIPES] * FILES_PER_PIPE)
-#define PAGE_AT(number) ((page *)(void *)(files_of(self) + FILES) + ((number)-1))
+#define PAGE_AT(number) ((page *)(void *)(files_of(self) + FILES) + ((number) - 1))
 #define SLOT_AT(p, i) (&(p)->slots[((p)->first + (i)) % SLOTS])
 #define MIN(a, b) ((a) < (b) ? (a) : (b))
 

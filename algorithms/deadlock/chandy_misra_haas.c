@@ -55,10 +55,7 @@ typedef struct probe {
     uint64_t number, grant;
 } probe;
 
-#define FIELD(of, member, type, text)                                                              \
-    {                                                                                              \
-#member, type, offsetof(of, member), .help = text                                          \
-    }
+#define FIELD(of, member, type, text) {#member, type, offsetof(of, member), .help = text}
 
 static const dasim_field held_fields[] = {
     FIELD(held_message, resource, DASIM_U32, "index of the resource"),

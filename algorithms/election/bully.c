@@ -379,9 +379,10 @@ DASIM_ALGORITHM(
                 {"messages if the highest node recovers", "n-1", "always"},
                 {0}},
         .messages = messages, .state = state_fields, .stable = stable_fields, .params = params,
-        .timers =
-            (const char *const[]){
-                [NO_OK] = "no_ok", [NO_COORDINATOR] = "no_coordinator", [ANNOUNCE] = "again", NULL},
+        .timers = (const char *const[]){[NO_OK] = "no_ok",
+                                        [NO_COORDINATOR] = "no_coordinator",
+                                        [ANNOUNCE] = "again",
+                                        NULL},
         .state_size = state_size, .stable_size = stable_size, .on_boot = on_boot,
         .on_request = on_request, .on_indication = on_indication, .on_message = on_message,
         .on_timer = on_timer);

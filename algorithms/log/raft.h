@@ -73,10 +73,8 @@ static const dasim_field vote_fields[] = {
 };
 
 #define ENTRY_FIELD(name, type, member)                                                            \
-    {                                                                                              \
-        name, type, offsetof(append, entries) + offsetof(entry, member), PART, sizeof(entry),      \
-            .used = "count"                                                                        \
-    }
+    {name, type,          offsetof(append, entries) + offsetof(entry, member),                     \
+     PART, sizeof(entry), .used = "count"}
 
 static const dasim_field append_fields[] = {
     {"term", DASIM_U32, offsetof(append, term), .help = "of the leader"},
@@ -143,9 +141,7 @@ typedef struct result {
 
 #define CLIENT_FIELDS(structure)                                                                   \
     {"value", DASIM_I64, offsetof(structure, value), .help = "the command"},                       \
-    {                                                                                              \
-        "object", DASIM_U32, offsetof(structure, object), .help = "on which it acts"               \
-    }
+        {"object", DASIM_U32, offsetof(structure, object), .help = "on which it acts"}
 
 static const dasim_field request_fields[] = {
     CLIENT_FIELDS(client_command),

@@ -75,10 +75,8 @@ typedef struct state {
         {"fault", DASIM_U8, OF_PAGE(fault),                                                        \
          .help = "per page: fault in progress: 1 read, 2 write"},                                  \
         {"missing", DASIM_U32, OF_PAGE(missing), .help = "per page: missing acknowledgements"},    \
-    {                                                                                              \
-        "copies", DASIM_BOOL, DASIM_AFTER, DASIM_PER_RESOURCE_AND_NODE,                            \
-            .help = "per page: nodes with a copy, as the owner knows them"                         \
-    }
+        {"copies", DASIM_BOOL, DASIM_AFTER, DASIM_PER_RESOURCE_AND_NODE,                           \
+         .help = "per page: nodes with a copy, as the owner knows them"}
 
 static inline size_t copies_size(uint32_t resources, uint32_t nodes)
 {

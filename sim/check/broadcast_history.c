@@ -45,10 +45,10 @@ void broadcasts_start_orders(void *state, const world *w)
     broadcasts *self = state;
     uint32_t nodes = world_nodes(w);
     broadcasts_start(self, safety_property(state), w);
-    self->counts = g_new0(uint32_t, (gsize)nodes * nodes);
-    self->checked = g_new0(uint32_t, (gsize)nodes * nodes);
-    self->latest = g_new0(uint32_t, (gsize)nodes * nodes);
-    self->previous = g_new0(uint32_t, (gsize)nodes * nodes);
+    self->counts = g_new0(uint32_t, (gsize)nodes *nodes);
+    self->checked = g_new0(uint32_t, (gsize)nodes *nodes);
+    self->latest = g_new0(uint32_t, (gsize)nodes *nodes);
+    self->previous = g_new0(uint32_t, (gsize)nodes *nodes);
 }
 
 void broadcasts_finish(void *state, const world *w, finding *result)

@@ -410,7 +410,7 @@ static void set_bit(uint64_t *bits, uint32_t event, bool value)
 
 static void keep_open(void *context, int64_t *word)
 {
-    *word &= (int64_t) * ((const causality *)context)->open;
+    *word &= (int64_t)*((const causality *)context)->open;
 }
 
 /* Removes closed events from all rows. Returns the number of words that then have a free bit. */

@@ -597,7 +597,7 @@ static void record_termination(void *state, const world *w, const record *r)
     }
     bool has_index = s.direction == DIRECTION_INDICATION || has_instances(&self->reader);
     const instance new = {has_index ? (int64_t)s.index : 0};
-    uint64_t *known = map_at(&self->by_index, (uint64_t) new.index);
+    uint64_t *known = map_at(&self->by_index, (uint64_t)new.index);
     if (*known == 0) {
         g_array_append_val(self->instances, new);
         g_array_set_size(self->decided, self->decided->len + self->nodes);

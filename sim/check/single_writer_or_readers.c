@@ -147,8 +147,8 @@ static bool check_page(sharing *self, const world *w, uint32_t page, finding *v)
     known_values(self, node, MAY_WRITE)[page] = is_up && role_is_set(w, &self->writer, node, page);
     uint8_t new = rights_of(self, node, page);
     page_users *p = &self->users[page];
-    p->readers += (uint32_t)((new &MAY_READ) != 0) - (uint32_t)((old & MAY_READ) != 0);
-    p->writers += (uint32_t)((new &MAY_WRITE) != 0) - (uint32_t)((old & MAY_WRITE) != 0);
+    p->readers += (uint32_t)((new & MAY_READ) != 0) - (uint32_t)((old & MAY_READ) != 0);
+    p->writers += (uint32_t)((new & MAY_WRITE) != 0) - (uint32_t)((old & MAY_WRITE) != 0);
     self->has_writer |= p->writers > 0;
     if (old & ~new) {
         lock_user user = {self->last.node, page, .reads = !(old & MAY_WRITE)};

@@ -209,15 +209,20 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
 }
 
 #define TRANSACTIONS(its_name, its_statement, its_detail, its_judge, in_real_time)                 \
-    {                                                                                              \
-        .name = its_name, .subject = "completed read, or no committed append",                     \
-        .statement = its_statement, .detail = its_detail,                                          \
-        .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999",                       \
-        .operations = &of_transactions, .make = make, .on_record = on_record,                      \
-        .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),   \
-        .tie_records = INSTANT_RECORDS | CAUSE_RECORDS, .judge = its_judge, .destroy = destroy,    \
-        .allows_later_writes = !(in_real_time), .uses_real_time = (in_real_time)                   \
-    }
+    {.name = its_name,                                                                             \
+     .subject = "completed read, or no committed append",                                          \
+     .statement = its_statement,                                                                   \
+     .detail = its_detail,                                                                         \
+     .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999",                          \
+     .operations = &of_transactions,                                                               \
+     .make = make,                                                                                 \
+     .on_record = on_record,                                                                       \
+     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),      \
+     .tie_records = INSTANT_RECORDS | CAUSE_RECORDS,                                               \
+     .judge = its_judge,                                                                           \
+     .destroy = destroy,                                                                           \
+     .allows_later_writes = !(in_real_time),                                                       \
+     .uses_real_time = (in_real_time)}
 
 #define NO_REAL_TIME "The order need not be that of real time; strictly_serializable checks this."
 

@@ -60,16 +60,12 @@ struct sweep_options;
 extern int (*cli_sweep_elsewhere)(struct sweep_options *options);
 
 #define PROGRAMS_OPTION                                                                            \
-    {                                                                                              \
-        "programs", NULL, "let the scenario start programs: run = mutex.external { ... }"          \
-    }
+    {"programs", NULL, "let the scenario start programs: run = mutex.external { ... }"}
 #define CHAOS_OPTION                                                                               \
-    {                                                                                              \
-        "chaos", "KINDS",                                                                          \
-            "draw faults from the seed: allowed, all, or some of "                                 \
-            "crash,pause,slow,cut,partition,loss,"                                                 \
-            "duplicate,reorder,delay,drift; a seed uses about half of them, and at least one"      \
-    }
+    {"chaos", "KINDS",                                                                             \
+     "draw faults from the seed: allowed, all, or some of "                                        \
+     "crash,pause,slow,cut,partition,loss,"                                                        \
+     "duplicate,reorder,delay,drift; a seed uses about half of them, and at least one"}
 /* False: `list` is not a value for --chaos, and an error was printed. */
 bool cli_chaos_fits(const char *list);
 

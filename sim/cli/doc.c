@@ -62,10 +62,11 @@ static void append_params(GString *text, const dasim_param *params)
 
 static void append_fields(GString *text, const char *title, const dasim_field *fields)
 {
-    static const char *const types[DASIM_TYPES] =
-        {[DASIM_BOOL] = "bool", [DASIM_U8] = "u8",      [DASIM_U16] = "u16", [DASIM_U32] = "u32",
-         [DASIM_U64] = "u64",   [DASIM_I32] = "i32",    [DASIM_I64] = "i64", [DASIM_NODE] = "node",
-         [DASIM_TIME] = "time", [DASIM_STAMP] = "stamp"};
+    static const char *const types[DASIM_TYPES] = {[DASIM_BOOL] = "bool", [DASIM_U8] = "u8",
+                                                   [DASIM_U16] = "u16",   [DASIM_U32] = "u32",
+                                                   [DASIM_U64] = "u64",   [DASIM_I32] = "i32",
+                                                   [DASIM_I64] = "i64",   [DASIM_NODE] = "node",
+                                                   [DASIM_TIME] = "time", [DASIM_STAMP] = "stamp"};
     if (fields == NULL || fields->name == NULL) {
         return;
     }

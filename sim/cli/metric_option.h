@@ -5,11 +5,9 @@
 #include "cli/cli.h"
 
 #define METRIC_OPTION                                                                              \
-    {                                                                                              \
-        "metric", "NAME",                                                                          \
-            "show this metric, for example waiting_ns; may be repeated (default: the important "   \
-            "ones)"                                                                                \
-    }
+    {"metric", "NAME",                                                                             \
+     "show this metric, for example waiting_ns; may be repeated (default: the important "          \
+     "ones)"}
 
 /* The names, NULL-terminated, or NULL if the option was not given; free them with g_free(). */
 const char **metric_option(const arguments *a);

@@ -61,7 +61,7 @@ static bool has_desktop(void)
 /* Errors do not matter: the name of the file has been printed. */
 static void open_page(char *file)
 {
-    char *words[] = {(char *)(uintptr_t) "xdg-open", file, NULL};
+    char *words[] = {(char *)(uintptr_t)"xdg-open", file, NULL};
     const GSpawnFlags flags =
         G_SPAWN_SEARCH_PATH | G_SPAWN_STDOUT_TO_DEV_NULL | G_SPAWN_STDERR_TO_DEV_NULL;
     if (has_desktop()) {

@@ -417,10 +417,7 @@ bool limit_system_calls(const confinement *needs)
 /* ------------------------------------------------------------------------------------- names */
 
 #ifdef OWN_ARCHITECTURE
-#define CALL(name)                                                                                 \
-    {                                                                                              \
-        SYS_##name, #name                                                                          \
-    }
+#define CALL(name) {SYS_##name, #name}
 static const struct {
     int number;
     const char *name;

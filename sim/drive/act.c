@@ -140,9 +140,12 @@ void fault_end(faults *f, world *w, uint64_t data)
 
 bool fault_end_is_of(uint64_t data, const outage *o)
 {
-    static const unsigned ends[OUTAGE_KINDS] = {
-        [OUTAGE_DOWN] = END_CRASH,      [OUTAGE_PAUSE] = END_PAUSE, [OUTAGE_DISK] = END_DISK,
-        [OUTAGE_SPLIT] = END_PARTITION, [OUTAGE_CUT] = END_CUT,     [OUTAGE_QUALITY] = END_QUALITY};
+    static const unsigned ends[OUTAGE_KINDS] = {[OUTAGE_DOWN] = END_CRASH,
+                                                [OUTAGE_PAUSE] = END_PAUSE,
+                                                [OUTAGE_DISK] = END_DISK,
+                                                [OUTAGE_SPLIT] = END_PARTITION,
+                                                [OUTAGE_CUT] = END_CUT,
+                                                [OUTAGE_QUALITY] = END_QUALITY};
     bool is_there =
         id_of(data >> ID_BITS) == o->node && (o->kind != OUTAGE_CUT || id_of(data) == o->peer);
     return data >> 2 * ID_BITS == ends[o->kind] &&

@@ -115,7 +115,7 @@ static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault 
 /* Counts one more fault in this line, and returns how many it has now. */
 static uint32_t count_fault(map *counts, int line)
 {
-    return (uint32_t)++ * (int64_t *)map_at(counts, (uint64_t)line);
+    return (uint32_t)++*(int64_t *)map_at(counts, (uint64_t)line);
 }
 
 uint32_t *faults_numbers_in_lines(const faults *f)

@@ -71,7 +71,7 @@ static void find_conditions(graph *g)
         if (at->view.awaits) {
             u->waiters |= 1u << at->process;
         } else {
-            u->signallers |= (uint32_t) !(c->call.flags & DASIM_POST_ALL) << at->process;
+            u->signallers |= (uint32_t)!(c->call.flags & DASIM_POST_ALL) << at->process;
             u->outsiders |= (uint32_t)!is_inside << at->process;
         }
     }

@@ -318,7 +318,7 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
                     : o->kind == OPERATION_CALL ? scenario_process_call(p->scenario, process)
                                                 : NULL;
         new.has_written =
-            o->kind == OPERATION_CALL &&scenario_process_has_written(p->scenario, process);
+            o->kind == OPERATION_CALL && scenario_process_has_written(p->scenario, process);
         process_find_access(p, &new.view);
         note_broken_pipe(p, process, o, before);
         process_note_role(p, &new);

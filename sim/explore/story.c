@@ -64,7 +64,7 @@ static void add_message(story *s, uint32_t from, const node_output *out)
     g_byte_array_set_size(s->result->bodies, (m.body + m.size + 7) / 8 * 8);
     const uint64_t kind = (m.from * s->n + m.to) * STACK_MAX + m.component;
     uint64_t *count = map_at(&s->counts, kind << 32 | m.type);
-    m.nth = (uint32_t)++ * count;
+    m.nth = (uint32_t)++*count;
     append_message(s, m, out->message);
 }
 

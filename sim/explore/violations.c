@@ -79,8 +79,8 @@ const char *const *checked_properties(client_kind clients, const search_options 
     static const char *const of_leaders[][3] = {[ONE_LEADER_PER_TERM] = {"one_leader_per_term"},
                                                 [AGREEMENT_ON_LEADER] = {"agreement_on_leader"},
                                                 [ONE_LEADER_PER_TERM |
-                                                    AGREEMENT_ON_LEADER] = {"one_leader_per_term",
-                                                                            "agreement_on_leader"}};
+                                                 AGREEMENT_ON_LEADER] = {"one_leader_per_term",
+                                                                         "agreement_on_leader"}};
     return clients == CLIENTS_OF_CHANNELS ? properties_of_processes(o->promises)
            : clients != CLIENTS_NONE      ? of_clients[clients]
                                           : of_leaders[o->elects];

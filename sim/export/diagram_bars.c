@@ -22,12 +22,15 @@ typedef struct bar {
 
 static diagram_style style_of(const interval *i)
 {
-    static const diagram_style styles[INTERVAL_KINDS] =
-        {[INTERVAL_WAITING] = DIAGRAM_WAITING,     [INTERVAL_HOLDING] = DIAGRAM_HOLDING,
-         [INTERVAL_CRASHED] = DIAGRAM_CRASHED,     [INTERVAL_PAUSED] = DIAGRAM_PAUSED,
-         [INTERVAL_ACCESSING] = DIAGRAM_ACCESSING, [INTERVAL_CALLING] = DIAGRAM_ACCESSING,
-         [INTERVAL_ASKING] = DIAGRAM_ACCESSING,    [INTERVAL_LEADING] = DIAGRAM_LEADING,
-         [INTERVAL_UNSTARTED] = DIAGRAM_UNSTARTED};
+    static const diagram_style styles[INTERVAL_KINDS] = {[INTERVAL_WAITING] = DIAGRAM_WAITING,
+                                                         [INTERVAL_HOLDING] = DIAGRAM_HOLDING,
+                                                         [INTERVAL_CRASHED] = DIAGRAM_CRASHED,
+                                                         [INTERVAL_PAUSED] = DIAGRAM_PAUSED,
+                                                         [INTERVAL_ACCESSING] = DIAGRAM_ACCESSING,
+                                                         [INTERVAL_CALLING] = DIAGRAM_ACCESSING,
+                                                         [INTERVAL_ASKING] = DIAGRAM_ACCESSING,
+                                                         [INTERVAL_LEADING] = DIAGRAM_LEADING,
+                                                         [INTERVAL_UNSTARTED] = DIAGRAM_UNSTARTED};
     return interval_is_shared_hold(i) ? DIAGRAM_SHARED : styles[i->kind];
 }
 

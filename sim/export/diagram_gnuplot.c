@@ -20,8 +20,9 @@ static void append_fraction(GString *out, int64_t units)
 /* gnuplot puts the middle of the letters at the given height. */
 static void append_label(GString *out, const diagram_text *t)
 {
-    static const char *const anchors[] =
-        {[DIAGRAM_START] = "left", [DIAGRAM_MIDDLE] = "center", [DIAGRAM_END] = "right"};
+    static const char *const anchors[] = {[DIAGRAM_START] = "left",
+                                          [DIAGRAM_MIDDLE] = "center",
+                                          [DIAGRAM_END] = "right"};
     g_string_append(out, "set label ");
     append_gnuplot_text(out, t->text);
     g_string_append_printf(out, " at %" PRId64 ",%" PRId64 " %s front font face(", t->x,

@@ -142,7 +142,7 @@ static void call_handle(world *w, const component_call *call, const void *arg)
         return;
     }
     if (UNLIKELY(c->flags & CORE_CRASHING) && call->is_request) {
-        w->still_running[call->node] &= (uint8_t) ~(1u << call->component);
+        w->still_running[call->node] &= (uint8_t)~(1u << call->component);
         return;
     }
     w->cause =

@@ -192,8 +192,9 @@ static uintptr_t address_of(const dasim_algorithm *a, module_function f)
 
 uintptr_t world_handler(const world *w, const record *r, bool *is_running)
 {
-    static const module_function handlers[RECORD_KINDS] =
-        {[RECORD_REQUEST] = ON_REQUEST, [RECORD_RECEIVE] = ON_MESSAGE, [RECORD_TIMER] = ON_TIMER};
+    static const module_function handlers[RECORD_KINDS] = {[RECORD_REQUEST] = ON_REQUEST,
+                                                           [RECORD_RECEIVE] = ON_MESSAGE,
+                                                           [RECORD_TIMER] = ON_TIMER};
     const component_info *l = &w->stack[r->component];
     uintptr_t address = 0;
     *is_running = r->kind == RECORD_SEND ||

@@ -31,7 +31,7 @@ static void drop_waiting(world *w, core *c)
         slot = next;
     }
     c->wait_head = c->wait_tail = SLAB_NONE;
-    c->flags &= (uint8_t) ~(CORE_WAITING | CORE_ALARMS);
+    c->flags &= (uint8_t)~(CORE_WAITING | CORE_ALARMS);
 }
 
 static void disarm_all(world *w, core *c)
@@ -62,7 +62,7 @@ void world_crash(world *w, uint32_t node, stable_loss loss)
         loss = choose(w, PURPOSE_DISK, node, 0, 2) ? STABLE_UNSYNCED_LOST : STABLE_KEPT;
     }
     w->last_crash = emit(w, RECORD_CRASH, 0, node, NOBODY, loss, w->cause, NULL, 0, REASON_NONE);
-    c->flags &= (uint8_t) ~(CORE_UP | CORE_PAUSED | CORE_CRASHING);
+    c->flags &= (uint8_t)~(CORE_UP | CORE_PAUSED | CORE_CRASHING);
     c->wake_pending = WAKE_NONE;
     c->crash_after = 0;
     drop_waiting(w, c);

@@ -241,7 +241,7 @@ uint32_t wait_take(world *w, core *c, wake_kind kind)
         c->wait_tail = before;
     }
     if (c->wait_head == SLAB_NONE) {
-        c->flags &= (uint8_t) ~(CORE_WAITING | CORE_ALARMS);
+        c->flags &= (uint8_t)~(CORE_WAITING | CORE_ALARMS);
     }
     return slot;
 }

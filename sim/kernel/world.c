@@ -267,7 +267,7 @@ void node_boot(world *w, uint32_t node, bool recovering)
                          (w->handler.stable_is_new ? CORE_LOST : 0));
     uint32_t incarnation = ++c->incarnation;
     w->cause = emit(w, RECORD_BOOT, 0, node, NOBODY, recovering, cause, NULL, 0, REASON_NONE);
-    c->flags &= (uint8_t) ~(CORE_BOOTING | CORE_LOST);
+    c->flags &= (uint8_t)~(CORE_BOOTING | CORE_LOST);
     for (uint32_t i = 0; i < w->config.stack_size && is_running(c, incarnation) && !w->g.failed;
          i++) {
         if (w->stack[i].stable_size > 0) { /* so that a full check does not change world_hash() */

@@ -554,7 +554,7 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
     x->election = world_component(w, DASIM_ELECTION);
     x->nodes = world_nodes(w);
     x->has_started = g_new0(bool, x->nodes);
-    x->open_counts = g_new0(uint32_t, INTERVAL_KINDS * ((size_t)x->nodes + 1));
+    x->open_counts = g_new0(uint32_t, INTERVAL_KINDS *((size_t)x->nodes + 1));
     x->resources = world_config_of(w)->resources;
     for (int kind = 0; kind < INTERVAL_KINDS; kind++) {
         map_init(&x->open[kind], sizeof(interval));

@@ -75,11 +75,14 @@ const char *process_step_name(uint32_t step)
 
 const char *client_step_name(uint32_t step)
 {
-    static const char *const names[] =
-        {[CLIENT_WAITS] = "WAITS",         [CLIENT_HOLDS] = "HOLDS",
-         [CLIENT_QUITS] = "QUITS",         [CLIENT_JOINS] = "JOINS",
-         [CLIENT_REFUSES] = "REFUSES",     [CLIENT_WAITS_FOR_CHILD] = "WAITS_FOR_CHILD",
-         [CLIENT_TIMES_OUT] = "TIMES_OUT", [CLIENT_FORKED] = "FORKED"};
+    static const char *const names[] = {[CLIENT_WAITS] = "WAITS",
+                                        [CLIENT_HOLDS] = "HOLDS",
+                                        [CLIENT_QUITS] = "QUITS",
+                                        [CLIENT_JOINS] = "JOINS",
+                                        [CLIENT_REFUSES] = "REFUSES",
+                                        [CLIENT_WAITS_FOR_CHILD] = "WAITS_FOR_CHILD",
+                                        [CLIENT_TIMES_OUT] = "TIMES_OUT",
+                                        [CLIENT_FORKED] = "FORKED"};
     return step < G_N_ELEMENTS(names) && names[step] ? names[step] : "?";
 }
 

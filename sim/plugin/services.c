@@ -52,9 +52,7 @@ static const dasim_field peer_fields[] = {
 };
 
 #define ACCESS_FIELD(member, type_of, text)                                                        \
-    {                                                                                              \
-        .name = #member, .type = type_of, .offset = offsetof(dasim_access, member), .help = text   \
-    }
+    {.name = #member, .type = type_of, .offset = offsetof(dasim_access, member), .help = text}
 
 static const dasim_field access_fields[] = {
     ACCESS_FIELD(object, DASIM_U32, "its number"),
@@ -70,9 +68,7 @@ static const dasim_field read_fields[] = {
 };
 
 #define CALL_FIELD(member, type_of, text)                                                          \
-    {                                                                                              \
-        .name = #member, .type = type_of, .offset = offsetof(dasim_call, member), .help = text     \
-    }
+    {.name = #member, .type = type_of, .offset = offsetof(dasim_call, member), .help = text}
 
 /* Text can follow the structure. */
 static const dasim_field call_fields[] = {
@@ -93,9 +89,7 @@ static const dasim_field call_fields[] = {
 
 /* A field in the text that follows the structure. */
 #define TEXT_FIELD(field_name, type_of, at, text)                                                  \
-    {                                                                                              \
-        .name = field_name, .type = type_of, .offset = sizeof(dasim_call) + (at), .help = text     \
-    }
+    {.name = field_name, .type = type_of, .offset = sizeof(dasim_call) + (at), .help = text}
 #define LINE_FIELD(at) TEXT_FIELD("line", DASIM_U32, at, "line in the scenario")
 
 /* For DASIM_LOAD and DASIM_STORE. */
@@ -126,19 +120,15 @@ static const dasim_field updated_fields[] = {
 };
 
 #define OPERATION(operation_name, structure, field_list)                                           \
-    {                                                                                              \
-        {.name = operation_name, .size = sizeof(structure), .fields = field_list}, #structure      \
-    }
+    {{.name = operation_name, .size = sizeof(structure), .fields = field_list}, #structure}
 
 /* An indication that completes a request. */
 #define ANSWER(operation_name, structure, field_list, request)                                     \
-    {                                                                                              \
-        {.name = operation_name,                                                                   \
-         .size = sizeof(structure),                                                                \
-         .fields = field_list,                                                                     \
-         .answers = request},                                                                      \
-            #structure                                                                             \
-    }
+    {{.name = operation_name,                                                                      \
+      .size = sizeof(structure),                                                                   \
+      .fields = field_list,                                                                        \
+      .answers = request},                                                                         \
+     #structure}
 
 static const operation lock_requests[] = {
     [DASIM_ACQUIRE] = OPERATION("ACQUIRE", dasim_lock, lock_fields),

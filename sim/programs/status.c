@@ -50,7 +50,7 @@ static uint64_t signals_of(pid_t id, const char *key)
     return g_ascii_strtoull(text_after(id, "status", key), NULL, 16);
 }
 
-#define BIT(signal) (UINT64_C(1) << ((signal)-1))
+#define BIT(signal) (UINT64_C(1) << ((signal) - 1))
 
 static const uint64_t stopping = BIT(SIGSTOP) | BIT(SIGTSTP) | BIT(SIGTTIN) | BIT(SIGTTOU);
 

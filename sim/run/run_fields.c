@@ -1,9 +1,7 @@
 #include "run/run_fields.h"
 
 #define FIELD(key, member, type, help)                                                             \
-    {                                                                                              \
-        key, help, type, offsetof(run_result, member), sizeof(((run_result *)NULL)->member)        \
-    }
+    {key, help, type, offsetof(run_result, member), sizeof(((run_result *)NULL)->member)}
 
 static const run_field fields[] = {
     FIELD("status", status, FIELD_STATUS,

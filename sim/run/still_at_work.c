@@ -516,7 +516,7 @@ static char *why_repair_can_come(const execution *x)
                            is_when ? "" : " and can lead to a repair",
                            lacks_work ? "let the clients work for a time" : "set a `duration`",
                            repair->trigger != TRIGGER_EVERY ? "it"
-                           : repair->until < INT64_MAX      ? "its `until_`"
+                           : repair->until < INT64_MAX ? "its `until_`"
                                                        : "its end, and give it one with `until_`");
 }
 

@@ -47,8 +47,8 @@ void put_lone_detector(page *p, const scenario *s, const run_result *r, uint32_t
                                        : "",
                                    d->first_mistaken, d->first_mistake.node,
                                    duration_format(d->first_mistake.at).text,
-                                   lacks_link ? ", to which it has no link: set routing" GLUE
-                                                "=" GLUE "\"shortest\""
+                                   lacks_link  ? ", to which it has no link: set routing" GLUE
+                                                 "=" GLUE "\"shortest\""
                                    : is_itself ? ", so it suspects its own node"
                                                : ""));
     }

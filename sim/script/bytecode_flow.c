@@ -684,7 +684,7 @@ static bool stores_same_key(decoded read, decoded write)
     return read.operation == OP_GETTABLE ? write.operation == OP_SETTABLE
            : read.operation == OP_GETI   ? write.operation == OP_SETI && write.b == read.c
                                          : read.operation == OP_GETFIELD &&
-                                             write.operation == OP_SETFIELD && write.b == read.c;
+                                               write.operation == OP_SETFIELD && write.b == read.c;
 }
 
 bool flow_fills_entry(const body *b, size_t test)

@@ -150,8 +150,8 @@ void judgement_follow_path(judgement *j, const shape *value, int first)
 
 void judgement_add_built_in(judgement *j, shape_kind kind)
 {
-    static const shape of_kind[] =
-        {[SHAPE_NUMBER] = {.kind = SHAPE_NUMBER}, [SHAPE_SWITCH] = {.kind = SHAPE_SWITCH}};
+    static const shape of_kind[] = {[SHAPE_NUMBER] = {.kind = SHAPE_NUMBER},
+                                    [SHAPE_SWITCH] = {.kind = SHAPE_SWITCH}};
     if (j->is_nobody || judgement_allows(j, &of_kind[kind], true)) {
         j->can_be_right = true;
     } else {
@@ -203,11 +203,14 @@ void judgement_refuse(const judgement *j, const shape *value)
 {
     lua_State *L = j->L;
     const fact *f = j->fact;
-    static const char *const kinds[] =
-        {[SHAPE_NUMBER] = "a number",           [SHAPE_SWITCH] = "true or false",
-         [SHAPE_TIME] = "a duration",           [SHAPE_NODE] = "a node or nobody",
-         [SHAPE_CHOICE] = "one of its names",   [SHAPE_RECORD] = "a record",
-         [SHAPE_ROW] = "a value for each node", [SHAPE_LIST] = "a list"};
+    static const char *const kinds[] = {[SHAPE_NUMBER] = "a number",
+                                        [SHAPE_SWITCH] = "true or false",
+                                        [SHAPE_TIME] = "a duration",
+                                        [SHAPE_NODE] = "a node or nobody",
+                                        [SHAPE_CHOICE] = "one of its names",
+                                        [SHAPE_RECORD] = "a record",
+                                        [SHAPE_ROW] = "a value for each node",
+                                        [SHAPE_LIST] = "a list"};
     static const char *const results[] =
         {[COMPARED_TEXT] = "so it is never a text",
          [COMPARED_NUMBER] = "so it is never a number",

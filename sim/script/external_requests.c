@@ -29,27 +29,16 @@ static const dasim_field values_fields[] = {
 };
 
 #define VALUE(operation, ...)                                                                      \
-    {                                                                                              \
-        .name = operation, .size = sizeof(int64_t), .fields = value_fields, __VA_ARGS__            \
-    }
+    {.name = operation, .size = sizeof(int64_t), .fields = value_fields, __VA_ARGS__}
 #define VALUES(operation, ...)                                                                     \
-    {                                                                                              \
-        .name = operation, .size = sizeof(uint64_t) * (VALUES_MAX + 1), .fields = values_fields,   \
-        __VA_ARGS__                                                                                \
-    }
+    {.name = operation,                                                                            \
+     .size = sizeof(uint64_t) * (VALUES_MAX + 1),                                                  \
+     .fields = values_fields,                                                                      \
+     __VA_ARGS__}
 
-#define UNCERTAIN(request)                                                                         \
-    {                                                                                              \
-        .name = request "_UNCERTAIN", .answers = request                                           \
-    }
-#define GIVE_UP                                                                                    \
-    {                                                                                              \
-        "GIVE_UP", sizeof(uint32_t), give_up_fields                                                \
-    }
-#define REPEAT                                                                                     \
-    {                                                                                              \
-        "REPEAT", sizeof(uint32_t), repeat_fields                                                  \
-    }
+#define UNCERTAIN(request) {.name = request "_UNCERTAIN", .answers = request}
+#define GIVE_UP {"GIVE_UP", sizeof(uint32_t), give_up_fields}
+#define REPEAT {"REPEAT", sizeof(uint32_t), repeat_fields}
 
 static const dasim_field repeat_fields[] = {
     {REPEAT_FIELD, DASIM_U32, .help = "the operation of a final read that the client sends again"},

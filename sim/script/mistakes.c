@@ -361,7 +361,7 @@ typedef struct key_variables {
     struct key_use {
         int line; /* of an assignment; 0: there is none */
         bool is_read;
-    } * uses;
+    } *uses;
 } key_variables;
 
 static void note_key_variable(key_variables *v, const fact *f)

@@ -3,7 +3,7 @@
 
 static void add(GArray *names, export_name new)
 {
-    if (new.name &&*new.name) {
+    if (new.name && *new.name) {
         g_array_append_val(names, new);
     }
 }

@@ -518,8 +518,9 @@ static int entries(lua_State *L)
 /* "DECIDE of node 3 at 12.0 ms" */
 static int as_text(lua_State *L)
 {
-    static const char *const words[] =
-        {[PART_RUN] = "run", [PART_LIST] = "a list of `run`", [PART_NODES] = "run.nodes"};
+    static const char *const words[] = {[PART_RUN] = "run",
+                                        [PART_LIST] = "a list of `run`",
+                                        [PART_NODES] = "run.nodes"};
     part p = part_at(L, 1);
     if (p.kind == PART_NODE) {
         lua_pushfstring(L, "node %d", (int)p.index);

@@ -154,8 +154,9 @@ const dasim_field *shape_fields(lua_State *L, const shape *s)
 static uint32_t leaf_of_field(const dasim_message *m, const dasim_field *f, uint32_t nodes,
                               uint32_t resources, shape *leaf)
 {
-    static const shape_kind kinds[DASIM_TYPES] =
-        {[DASIM_BOOL] = SHAPE_SWITCH, [DASIM_NODE] = SHAPE_NODE, [DASIM_TIME] = SHAPE_TIME};
+    static const shape_kind kinds[DASIM_TYPES] = {[DASIM_BOOL] = SHAPE_SWITCH,
+                                                  [DASIM_NODE] = SHAPE_NODE,
+                                                  [DASIM_TIME] = SHAPE_TIME};
     *leaf = (shape){.kind = f->values ? SHAPE_CHOICE : kinds[f->type],
                     .type = f->type,
                     .offset = field_offset(m->fields, (uint32_t)(f - m->fields), nodes, resources),

@@ -71,9 +71,12 @@ static int64_t take_param(lua_State *L, const location *p, const dasim_param *pa
 /* Parameters without effect or meaning if another one is 0, or if a service is provided. */
 static void check_needs(const reader *r, const dasim_algorithm *a, const int64_t *values)
 {
-    static const char *const examples[] =
-        {[DASIM_COUNT] = "1",      [DASIM_DURATION] = "\"100ms\"", [DASIM_BYTES] = "\"1KiB\"",
-         [DASIM_RATIO] = "\"1%\"", [DASIM_SWITCH] = "true",        [DASIM_ID] = "1"};
+    static const char *const examples[] = {[DASIM_COUNT] = "1",
+                                           [DASIM_DURATION] = "\"100ms\"",
+                                           [DASIM_BYTES] = "\"1KiB\"",
+                                           [DASIM_RATIO] = "\"1%\"",
+                                           [DASIM_SWITCH] = "true",
+                                           [DASIM_ID] = "1"};
     location p;
     for (uint32_t i = 0; i < param_count(a); i++) {
         const dasim_param *param = &a->params[i];

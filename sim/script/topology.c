@@ -97,7 +97,7 @@ static int make_edges(lua_State *L)
     if (count > EDGES_MAX) {
         fail_at(L, r.line, "edges has %zu entries, but the maximum is 4000000", count);
     }
-    uint32_t(*edges)[2] = script_allocate(L, (count + 1) * sizeof *edges);
+    uint32_t (*edges)[2] = script_allocate(L, (count + 1) * sizeof *edges);
     location p;
     for (size_t i = 0; i < count && reader_entry(&r, i + 1, &p); i++) {
         reader edge = reader_of_value(L, -1, &p, NULL, true);
@@ -130,7 +130,7 @@ static const uint32_t *ring_of_edges(lua_State *L, const topology *t, uint32_t n
         return NULL;
     }
     uint32_t *ring = script_allocate(L, nodes * sizeof *ring);
-    uint32_t(*neighbours)[2] = g_malloc(nodes * sizeof *neighbours);
+    uint32_t (*neighbours)[2] = g_malloc(nodes * sizeof *neighbours);
     memset(neighbours, 0xFF, nodes * sizeof *neighbours); /* NOBODY */
     bool is_ring = true, follows_ids = true;
     for (uint32_t i = 0; i < t->edge_count && is_ring; i++) {

@@ -285,8 +285,11 @@ static void append_replaced(GString *out, const char *text, const char *const re
 
 void append_markup(GString *out, const char *text)
 {
-    static const char *const entities[128] =
-        {['&'] = "&amp;", ['<'] = "&lt;", ['>'] = "&gt;", ['"'] = "&quot;", ['\''] = "&#39;"};
+    static const char *const entities[128] = {['&'] = "&amp;",
+                                              ['<'] = "&lt;",
+                                              ['>'] = "&gt;",
+                                              ['"'] = "&quot;",
+                                              ['\''] = "&#39;"};
     append_replaced(out, text, entities);
 }
 
@@ -315,8 +318,8 @@ void append_tex(GString *out, const char *text)
  * for this it counts apostrophes even between double quotes. So both characters are octal. */
 void append_gnuplot_string(GString *out, const char *text)
 {
-    static const char *const apart[128] =
-        {['\''] = "' . \"\\047\" . '", ['@'] = "' . \"\\100\" . '"};
+    static const char *const apart[128] = {['\''] = "' . \"\\047\" . '",
+                                           ['@'] = "' . \"\\100\" . '"};
     g_string_append_c(out, '\'');
     append_replaced(out, text, apart);
     g_string_append_c(out, '\'');

@@ -42,10 +42,7 @@ static void on_timer(dasim_node *self, uint32_t timer)
     dasim_send(self, SERVER, THANKS, &(dasim_access){0}, sizeof(dasim_access));
 }
 
-#define ACCESS(name)                                                                               \
-    {                                                                                              \
-        name, sizeof(dasim_access)                                                                 \
-    }
+#define ACCESS(name) {name, sizeof(dasim_access)}
 
 DASIM_ALGORITHM(.name = "server_memory", .title = "one server", .provides = DASIM_MEMORY,
                 .promises = (const char *const[]){"linearizable", NULL},

@@ -11,4 +11,4 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
 
 DASIM_ALGORITHM(.name = "number_as_function", .title = "a rogue", .provides = DASIM_MUTEX,
                 .on_request = on_request,
-                .state_size = (size_t(*)(const dasim_config *))sizeof(uint64_t));
+                .state_size = (size_t (*)(const dasim_config *))sizeof(uint64_t));

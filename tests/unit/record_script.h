@@ -73,12 +73,18 @@ static inline void stub_on_timer(dasim_node *self, uint32_t timer)
 }
 
 #define STUB(...)                                                                                  \
-    {                                                                                              \
-        .magic = DASIM_MAGIC, .abi = DASIM_ABI, .size = sizeof(dasim_algorithm),                   \
-        .title = "a stub", .reference = "none", .description = "For tests.",                       \
-        .messages = stub_messages, .timers = stub_timers, .on_request = stub_on_request,           \
-        .on_message = stub_on_message, .on_timer = stub_on_timer, __VA_ARGS__                      \
-    }
+    {.magic = DASIM_MAGIC,                                                                         \
+     .abi = DASIM_ABI,                                                                             \
+     .size = sizeof(dasim_algorithm),                                                              \
+     .title = "a stub",                                                                            \
+     .reference = "none",                                                                          \
+     .description = "For tests.",                                                                  \
+     .messages = stub_messages,                                                                    \
+     .timers = stub_timers,                                                                        \
+     .on_request = stub_on_request,                                                                \
+     .on_message = stub_on_message,                                                                \
+     .on_timer = stub_on_timer,                                                                    \
+     __VA_ARGS__}
 
 static const dasim_algorithm stub_lock = STUB(.name = "stub_lock", .provides = DASIM_MUTEX);
 static const dasim_algorithm stub_election =

@@ -319,10 +319,7 @@ typedef struct GQueue {
     guint length;
 } GQueue;
 
-#define G_QUEUE_INIT                                                                               \
-    {                                                                                              \
-        NULL, NULL, 0                                                                              \
-    }
+#define G_QUEUE_INIT {NULL, NULL, 0}
 GQueue *g_queue_new(void);
 void g_queue_free_full(GQueue *queue, GDestroyNotify free_data);
 void g_queue_push_head(GQueue *queue, gpointer data);

@@ -2,8 +2,8 @@
  * form than needed. */
 #include <glib.h>
 
-#define INVALID ((gunichar)-1)
-#define INCOMPLETE ((gunichar)-2)
+#define INVALID ((gunichar) - 1)
+#define INCOMPLETE ((gunichar) - 2)
 
 /* The old definition of UTF-8 had up to six bytes. These are judged as a whole, as GLib does. */
 static gsize length_from(guchar first)

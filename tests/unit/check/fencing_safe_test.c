@@ -1,10 +1,7 @@
 #include "judging.h"
 
 /* If the property holds, the reason says how many late accesses were rejected. */
-#define HOLDS_WITH_REASON(claim, history, reason)                                                  \
-    {                                                                                              \
-        claim, history, VERDICT_HOLDS, 0, 0, reason                                                \
-    }
+#define HOLDS_WITH_REASON(claim, history, reason) {claim, history, VERDICT_HOLDS, 0, 0, reason}
 
 Test (fencing_safe, holds_if_no_holders_overlap) {
     static const judged_case cases[] = {

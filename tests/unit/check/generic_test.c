@@ -18,10 +18,7 @@ static const dasim_field value_fields[] = {{"value", DASIM_I64}, {0}};
 #define OPERATIONS(first, second)                                                                  \
     (const dasim_message[])                                                                        \
     {                                                                                              \
-        {first, 8, value_fields}, {second, 8, value_fields},                                       \
-        {                                                                                          \
-            0                                                                                      \
-        }                                                                                          \
+        {first, 8, value_fields}, {second, 8, value_fields}, {0}                                   \
     }
 
 static const dasim_algorithm stub =

@@ -16,10 +16,7 @@ typedef struct judged_case {
     const char *reason; /* the complete text; NULL: none */
 } judged_case;
 
-#define HOLDS(claim, history)                                                                      \
-    {                                                                                              \
-        claim, history, VERDICT_HOLDS, 0, 0, NULL                                                  \
-    }
+#define HOLDS(claim, history) {claim, history, VERDICT_HOLDS, 0, 0, NULL}
 
 static inline finding judged_of(uint32_t nodes, uint32_t resources, const property *p,
                                 const char *text, bool settled)

@@ -17,10 +17,7 @@
 static const dasim_field sent[] = {{"stream", DASIM_I64}, {"value", DASIM_I64, 8}, {0}};
 static const dasim_field offset[] = {{"value", DASIM_I64}, {0}};
 
-#define NUMBERS(name)                                                                              \
-    {                                                                                              \
-        name, sizeof(numbers), fields                                                              \
-    }
+#define NUMBERS(name) {name, sizeof(numbers), fields}
 static const dasim_message requests[] = {{"SEND", 16, sent},
                                          NUMBERS("POLL"),
                                          NUMBERS("COMMIT"),

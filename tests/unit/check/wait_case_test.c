@@ -9,8 +9,9 @@
 Test (wait_case, only_what_the_run_shows_decides) {
     static const property *const properties[] = {&no_deadlock, &no_phantom_deadlock,
                                                  &deadlock_detected};
-    static const char letters[] =
-        {[VERDICT_HOLDS] = 'h', [VERDICT_VIOLATED] = 'v', [VERDICT_INCONCLUSIVE] = 'i'};
+    static const char letters[] = {[VERDICT_HOLDS] = 'h',
+                                   [VERDICT_VIOLATED] = 'v',
+                                   [VERDICT_INCONCLUSIVE] = 'i'};
     static const struct {
         const char *claim, *text, *verdicts;
         bool is_cut;

@@ -43,10 +43,7 @@ static world *begin_clients(const world_config *config, const programs_config *p
     return w;
 }
 
-#define PROGRAM(of, list)                                                                          \
-    {                                                                                              \
-        .node = of, .count = sizeof(list) / sizeof *(list), .steps = list                          \
-    }
+#define PROGRAM(of, list) {.node = of, .count = sizeof(list) / sizeof *(list), .steps = list}
 
 static const program_step longer[] = {{.kind = STEP_WRITE, .object = 3, .value = 7},
                                       {.kind = STEP_WAIT, .wait = 10 * 1000000},

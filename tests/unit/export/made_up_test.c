@@ -156,9 +156,9 @@ static void change_header(forged_frame *f, GRand *random)
 
 static void forge(GArray *frames, GRand *random)
 {
-    static void (*const ways[])(forged_frame * f, GRand * random) = {change_bytes, change_bytes,
-                                                                     change_bytes, take_bytes_out,
-                                                                     put_bytes_in, change_header};
+    static void (*const ways[])(forged_frame *f, GRand *random) = {change_bytes, change_bytes,
+                                                                   change_bytes, take_bytes_out,
+                                                                   put_bytes_in, change_header};
     guint which = (guint)g_rand_int_range(random, 0, (gint32)frames->len);
     ways[g_rand_int_range(random, 0, G_N_ELEMENTS(ways))](&g_array_index(frames, forged_frame,
                                                                          which),

@@ -44,10 +44,11 @@ static const dasim_message messages[] = {
 };
 
 #define PEER_FIELD(member, kind)                                                                   \
-    {                                                                                              \
-        .name = #member, .type = kind, .offset = offsetof(chat_state, peers[0].member),            \
-        .count = DASIM_PER_NODE, .stride = sizeof(chat_peer)                                       \
-    }
+    {.name = #member,                                                                              \
+     .type = kind,                                                                                 \
+     .offset = offsetof(chat_state, peers[0].member),                                              \
+     .count = DASIM_PER_NODE,                                                                      \
+     .stride = sizeof(chat_peer)}
 
 static const dasim_field state_fields[] = {
     {.name = "now", .type = DASIM_TIME, .offset = offsetof(chat_state, now)},
@@ -83,7 +84,7 @@ static void on_boot(dasim_node *self, bool recovering)
 static void on_timer(dasim_node *self, uint32_t timer)
 {
     chat_state *s = self->state;
-    chat_body body = {(uint64_t)++ * (int64_t *)self->stable, self->id, 0};
+    chat_body body = {(uint64_t)++*(int64_t *)self->stable, self->id, 0};
     char text[3000] = {0};
     s->now = dasim_clock(self);
     dasim_broadcast(self, 0, &body, body.count % 3 ? sizeof body : 8);
@@ -102,7 +103,7 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
 {
     chat_peer *peer = &((chat_state *)self->state)->peers[message->from];
     peer->heard++;
-    peer->last = message->type == 0 ? (uint16_t) * (const uint64_t *)message->body : 0;
+    peer->last = message->type == 0 ? (uint16_t)*(const uint64_t *)message->body : 0;
     if (message->type == 1) {
         dasim_send(self, self->id, 0, &(chat_body){0}, sizeof(chat_body));
     }
@@ -136,10 +137,14 @@ static const dasim_algorithm chat = {.magic = DASIM_MAGIC,
 
 /* Components that answer every request, for observers of services. */
 #define ECHO(kind, called)                                                                         \
-    {                                                                                              \
-        .magic = DASIM_MAGIC, .abi = DASIM_ABI, .size = sizeof(dasim_algorithm), .name = called,   \
-        .title = "an echo", .reference = "none", .provides = kind, .on_request = on_request        \
-    }
+    {.magic = DASIM_MAGIC,                                                                         \
+     .abi = DASIM_ABI,                                                                             \
+     .size = sizeof(dasim_algorithm),                                                              \
+     .name = called,                                                                               \
+     .title = "an echo",                                                                           \
+     .reference = "none",                                                                          \
+     .provides = kind,                                                                             \
+     .on_request = on_request}
 
 static const dasim_algorithm echoes[] = {ECHO(DASIM_MEMORY, "echo_memory"),
                                          ECHO(DASIM_ELECTION, "echo_election"),

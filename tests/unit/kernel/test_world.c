@@ -54,12 +54,18 @@ static const dasim_message with_blobs[] = {{"NUMBER", sizeof(uint64_t), NULL, NU
 static const char *const timer_names[] = {"first", "second", "third", NULL};
 
 #define PART(its_name, service)                                                                    \
-    {                                                                                              \
-        .magic = DASIM_MAGIC, .abi = DASIM_ABI, .size = sizeof(dasim_algorithm), .name = its_name, \
-        .provides = service, .messages = numbers, .timers = timer_names,                           \
-        .state_size = memory_size, .stable_size = memory_size, .on_request = ignore_request,       \
-        .on_message = ignore_message, .on_timer = ignore_timer                                     \
-    }
+    {.magic = DASIM_MAGIC,                                                                         \
+     .abi = DASIM_ABI,                                                                             \
+     .size = sizeof(dasim_algorithm),                                                              \
+     .name = its_name,                                                                             \
+     .provides = service,                                                                          \
+     .messages = numbers,                                                                          \
+     .timers = timer_names,                                                                        \
+     .state_size = memory_size,                                                                    \
+     .stable_size = memory_size,                                                                   \
+     .on_request = ignore_request,                                                                 \
+     .on_message = ignore_message,                                                                 \
+     .on_timer = ignore_timer}
 
 dasim_algorithm algorithms[ALGORITHMS] = {PART("bottom", DASIM_MUTEX),
                                           PART("middle", DASIM_ELECTION),

@@ -26,9 +26,7 @@ typedef struct selection {
 } selection;
 
 #define MESSAGE(kind_of, at_of, from_of, to_of)                                                    \
-    {                                                                                              \
-        .kind = kind_of, .at = at_of, .node = from_of, .peer = to_of, .type = STUB_ASK             \
-    }
+    {.kind = kind_of, .at = at_of, .node = from_of, .peer = to_of, .type = STUB_ASK}
 
 static const selection selections[] = {
     {NULL, NULL, INT64_MIN, INT64_MAX, MESSAGE(RECORD_SEND, 5, 1, 2), true},

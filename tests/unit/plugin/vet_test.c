@@ -139,11 +139,7 @@ Test (vet, a_good_description_is_accepted) {
 }
 
 Test (vet, a_field_follows_an_array_of_structures_only_if_its_end_is_known) {
-#define ARRAY(type, offset)                                                                        \
-    p.state[0] = (dasim_field)                                                                     \
-    {                                                                                              \
-        "asked", type, offset, DASIM_PER_NODE, 8                                                   \
-    }
+#define ARRAY(type, offset) p.state[0] = (dasim_field){"asked", type, offset, DASIM_PER_NODE, 8}
     REFUSED("field seen of state has the offset DASIM_AFTER, but asked can end before its "
             "structure does; declare the first member of the structure, and its last member "
             "directly before seen",

@@ -53,7 +53,7 @@ static void build_both(void)
 {
     const char *compiler = g_getenv("CC"), *tree = g_getenv("SRC");
     case_data("both.c", both);
-    char *command = g_strdup_printf("%s -std=gnu17 -fPIC -fvisibility=hidden -fno-stack-protector "
+    char *command = g_strdup_printf("%s -std=gnu23 -fPIC -fvisibility=hidden -fno-stack-protector "
                                     "-shared -nostdlib -I%s/include -o %s/both.so %s/both.c",
                                     compiler ? compiler : "cc", tree ? tree : ".", case_folder(),
                                     case_folder());
