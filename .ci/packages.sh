@@ -93,7 +93,7 @@ need_live()
     "$linker" --version 2>/dev/null | grep -q "LLD $(clang_version)\\." ||
         want "no wasm-ld for $CLANG" "lld-$(clang_version)"
     [ -e /usr/include/wasm32-wasi/stdio.h ] || want "no C library for WebAssembly" wasi-libc
-    [ -e "$("$CLANG" --target=wasm32-wasi -print-libgcc-file-name 2>/dev/null)" ] ||
+    [ -e "$("$CLANG" --target=wasm32-wasip1 -print-libgcc-file-name 2>/dev/null)" ] ||
         want "no compiler library for WebAssembly" "libclang-rt-$(clang_version)-dev-wasm32"
     [ -e "${LUA_SOURCE:-}/src/lua.h" ] || need_command patch patch
     [ -e "${LUA_SOURCE:-}/src/lua.h" ] || need_command xz xz-utils

@@ -2,6 +2,7 @@
 #ifndef DASIM_BASE_DURATION_H
 #define DASIM_BASE_DURATION_H
 
+#include <stdckdint.h>
 #include <stdint.h>
 
 typedef struct duration_text {
@@ -21,7 +22,7 @@ duration_text duration_format_beside(int64_t ns, int64_t other);
 static inline int64_t duration_after(int64_t at, int64_t after)
 {
     int64_t sum;
-    return __builtin_add_overflow(at, after, &sum) ? INT64_MAX : sum;
+    return ckd_add(&sum, at, after) ? INT64_MAX : sum;
 }
 
 #endif

@@ -26,7 +26,7 @@ enum {
     PPM = 1000000
 };
 
-_Static_assert(STEPS <= UINT16_MAX, "a step fits into the sorted list");
+static_assert(STEPS <= UINT16_MAX, "a step fits into the sorted list");
 
 struct histogram {
     unsigned __int128 sum;

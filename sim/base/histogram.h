@@ -8,7 +8,6 @@
 #ifndef DASIM_BASE_HISTOGRAM_H
 #define DASIM_BASE_HISTOGRAM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

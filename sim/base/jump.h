@@ -7,8 +7,6 @@
 #ifndef DASIM_BASE_JUMP_H
 #define DASIM_BASE_JUMP_H
 
-#include <stdbool.h>
-
 #ifdef __wasm__
 
 typedef struct jump {
@@ -18,7 +16,8 @@ typedef struct jump {
 /* Calls work(a, b). Returns false if jump_back(j) ended it. */
 bool jump_call(jump *j, void (*work)(void *a, void *b), void *a, void *b)
     __attribute__((import_module("page"), import_name("jump_call")));
-_Noreturn void jump_back(jump *j) __attribute__((import_module("page"), import_name("jump_back")));
+[[noreturn]] void jump_back(jump *j)
+    __attribute__((import_module("page"), import_name("jump_back")));
 
 #else
 #include <setjmp.h>
@@ -36,7 +35,7 @@ static inline bool jump_call(jump *j, void (*work)(void *a, void *b), void *a, v
     return true;
 }
 
-_Noreturn static inline void jump_back(jump *j)
+[[noreturn]] static inline void jump_back(jump *j)
 {
     longjmp(j->place, 1);
 }

@@ -10,7 +10,6 @@
 #ifndef DASIM_BASE_MAP_H
 #define DASIM_BASE_MAP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

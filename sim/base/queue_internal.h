@@ -26,7 +26,7 @@ typedef struct chunk {
     queue_entry entries[CHUNK_ENTRIES];
 } chunk;
 
-_Static_assert(sizeof(chunk) == 512, "chunks fill cache lines");
+static_assert(sizeof(chunk) == 512, "chunks fill cache lines");
 
 typedef struct bucket {
     uint32_t head, tail;

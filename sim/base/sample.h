@@ -6,7 +6,6 @@
 #ifndef DASIM_BASE_SAMPLE_H
 #define DASIM_BASE_SAMPLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 
 #include "base/hints.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -56,7 +55,7 @@ void slab_load(slab *s, const void *image, size_t size);
 /* -------------------------------------------------------- inline functions, and their parts */
 
 void slab_grow(slab *s);
-_Noreturn void slab_refuse(void);
+[[noreturn]] void slab_refuse(void);
 
 static inline uint32_t slab_take(slab *s)
 {

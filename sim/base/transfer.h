@@ -3,7 +3,6 @@
 #ifndef DASIM_BASE_TRANSFER_H
 #define DASIM_BASE_TRANSFER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 bool transfer_send(int socket, const void *bytes, size_t size);

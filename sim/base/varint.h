@@ -5,7 +5,6 @@
 #ifndef DASIM_BASE_VARINT_H
 #define DASIM_BASE_VARINT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { VARINT_MAX = 10 /* bytes */ };

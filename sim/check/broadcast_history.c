@@ -43,12 +43,13 @@ void broadcasts_start(broadcasts *self, const property *p, const world *w)
 void broadcasts_start_orders(void *state, const world *w)
 {
     broadcasts *self = state;
-    uint32_t nodes = world_nodes(w);
+    const uint32_t nodes = world_nodes(w);
+    const gsize pairs = (gsize)nodes * nodes;
     broadcasts_start(self, safety_property(state), w);
-    self->counts = g_new0(uint32_t, (gsize)nodes *nodes);
-    self->checked = g_new0(uint32_t, (gsize)nodes *nodes);
-    self->latest = g_new0(uint32_t, (gsize)nodes *nodes);
-    self->previous = g_new0(uint32_t, (gsize)nodes *nodes);
+    self->counts = g_new0(uint32_t, pairs);
+    self->checked = g_new0(uint32_t, pairs);
+    self->latest = g_new0(uint32_t, pairs);
+    self->previous = g_new0(uint32_t, pairs);
 }
 
 void broadcasts_finish(void *state, const world *w, finding *result)

@@ -13,7 +13,6 @@
 
 #include "kernel/world.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

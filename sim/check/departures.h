@@ -10,7 +10,6 @@
 
 #include "kernel/record.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct departures departures;

@@ -1,7 +1,5 @@
 #include "check/dependencies.h"
 
-#include <stdbool.h>
-
 #define FIRST(d, index) g_array_index((d)->first, guint, index)
 
 void dependencies_init(dependencies *d, guint count)

@@ -8,9 +8,9 @@
 enum { RECENT = 2048 }; /* evaluated records whose request is known */
 
 #define IS_BRIEF(member) (offsetof(record, member) < BRIEF_BYTES)
-_Static_assert(IS_BRIEF(at) && IS_BRIEF(number) && IS_BRIEF(cause) && IS_BRIEF(node) &&
-                   IS_BRIEF(peer) && IS_BRIEF(type) && IS_BRIEF(kind) && IS_BRIEF(component),
-               "the backlog keeps only the members of a record that stand before `size`");
+static_assert(IS_BRIEF(at) && IS_BRIEF(number) && IS_BRIEF(cause) && IS_BRIEF(node) &&
+                  IS_BRIEF(peer) && IS_BRIEF(type) && IS_BRIEF(kind) && IS_BRIEF(component),
+              "the backlog keeps only the members of a record that stand before `size`");
 
 /* A request, message or timer, and the request that led to it. */
 typedef struct recent_record {

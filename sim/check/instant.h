@@ -20,7 +20,6 @@
 #include "kernel/record.h"
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct instant instant;

@@ -10,7 +10,6 @@
 #ifndef DASIM_CHECK_PROCESS_ORDER_H
 #define DASIM_CHECK_PROCESS_ORDER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

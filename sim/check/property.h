@@ -17,7 +17,6 @@
 
 #include <glib.h>
 #include <inttypes.h>
-#include <stdbool.h>
 
 /* A process can end without a record, so several moments can follow the same one. */
 bool is_later(moment_of_run a, moment_of_run b);

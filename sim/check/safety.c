@@ -9,7 +9,7 @@ typedef struct safety_check {
     int64_t at;        /* time of the last record of rule->records */
     finding violation; /* VERDICT_HOLDS: there is none yet */
     run_end end;
-    _Alignas(max_align_t) unsigned char state[];
+    alignas(max_align_t) unsigned char state[];
 } safety_check;
 
 void *safety_make(const property *p, const world *w)

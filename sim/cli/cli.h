@@ -11,7 +11,6 @@
 #include "script/units.h"
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <sys/types.h>
 
@@ -193,7 +192,7 @@ void output_remove_unfinished(const char *folder, pid_t process);
  * of its outputs, in `folder`, and what command.access says. `folder` can be NULL. */
 void cli_confine_reading(const arguments *a, unsigned access, const char *folder);
 /* Removes unfinished outputs, prints the words and ends the process. Safe in signal handlers. */
-_Noreturn void cli_abandon(const char *words, int status);
+[[noreturn]] void cli_abandon(const char *words, int status);
 /* When this process exceeds its limit of memory, it ends with EXIT_INCONCLUSIVE and a message. When
  * it exceeds its processor time, that sets cli_signal. */
 void cli_limit(const run_limits *limits);

@@ -7,7 +7,6 @@
 #ifndef DASIM_CLI_HELPER_H
 #define DASIM_CLI_HELPER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Starts a process that calls serve() and exits when it returns; reads on its socket return 0 when

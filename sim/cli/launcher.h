@@ -7,8 +7,6 @@
 #ifndef DASIM_CLI_LAUNCHER_H
 #define DASIM_CLI_LAUNCHER_H
 
-#include <stdbool.h>
-
 /* Before this process is confined. `has_workers`: its workers run the scenarios, and not this
  * process. */
 void launcher_start(bool has_workers);

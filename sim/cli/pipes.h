@@ -6,7 +6,6 @@
 #ifndef DASIM_CLI_PIPES_H
 #define DASIM_CLI_PIPES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -13,7 +13,6 @@
 #include "kernel/world.h"
 
 #include <dasim.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* An experiment can have one access for each node. */

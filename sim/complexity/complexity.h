@@ -10,7 +10,6 @@
 #include "plugin/plugin.h"
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { COMPLEXITY_NODES_MAX = 1024 };

@@ -13,7 +13,6 @@
 #include "confine/limits.h"
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* What the process still needs. Files that are open can be read and written in any case. */

@@ -2,7 +2,6 @@
 #ifndef DASIM_CONFINE_LIMITS_H
 #define DASIM_CONFINE_LIMITS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct run_limits {
@@ -16,7 +15,7 @@ enum { CONFINE_NO_MEMORY = 77 }; /* exit status of a process that needed more me
  * handler, if it is not NULL, and exits with CONFINE_NO_MEMORY. */
 void confine_memory(uint64_t bytes, void (*on_exceeded)(void));
 /* Ends the process in this way. Any thread can call it. */
-_Noreturn void confine_end_without_memory(void);
+[[noreturn]] void confine_end_without_memory(void);
 /* For a handler of SIGABRT: does so if a failed allocation is the likely reason of the signal. */
 void confine_end_if_exhausted(void);
 /* Bytes that this process may have: the limit, or the memory of the machine. */

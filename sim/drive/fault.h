@@ -14,8 +14,6 @@
 
 #include <glib.h>
 
-#include <stdbool.h>
-
 typedef enum target_kind {
     TARGET_NODE,     /* the node with ID `number` */
     TARGET_ANY,      /* every node */

@@ -11,8 +11,6 @@
 
 #include "kernel/world.h"
 
-#include <stdbool.h>
-
 typedef struct client_load client_load;
 
 enum { PROCESS_NAME_SIZE = 48 }; /* of the name of a process, with the byte 0 at its end */

@@ -18,8 +18,6 @@
 
 #include "drive/load.h"
 
-#include <stdbool.h>
-
 enum { TOGETHER_MAX = 64 };
 
 typedef struct lock_clients_config {

@@ -6,7 +6,6 @@
 #ifndef DASIM_EXPLORE_BORDER_H
 #define DASIM_EXPLORE_BORDER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef enum border_verdict { BORDER_SAFE, BORDER_VIOLATED, BORDER_UNKNOWN } border_verdict;

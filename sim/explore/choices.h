@@ -6,7 +6,6 @@
 #ifndef DASIM_EXPLORE_CHOICES_H
 #define DASIM_EXPLORE_CHOICES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { CHOICES_MAX = 32, CHOICE_BOUND_MAX = 256, CHOICE_SAMPLES = 4 };

@@ -5,7 +5,6 @@
 #include "explore/interval.h"
 
 #include <dasim.h>
-#include <stdbool.h>
 
 enum { CLIENT_RESOURCES_MAX = 32, CLIENT_ARGUMENT_MAX = 96 /* bytes */ };
 

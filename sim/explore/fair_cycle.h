@@ -10,7 +10,6 @@
 #define DASIM_EXPLORE_FAIR_CYCLE_H
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The action of all steps that a run may leave out for ever, such as faults. Such a step can be

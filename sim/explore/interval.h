@@ -4,8 +4,6 @@
 
 #include "base/duration.h"
 
-#include <stdbool.h>
-
 /* ns, both included; `max` can be INT64_MAX: no limit. */
 typedef struct time_bounds {
     int64_t min, max;

@@ -8,8 +8,6 @@
 
 #include "check/roles.h"
 
-#include <stdbool.h>
-
 enum { SEARCH_NODES_MAX = 12 };
 
 /* Which of them a search follows. For the last two, it tells more states apart. */

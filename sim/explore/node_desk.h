@@ -9,7 +9,6 @@
 #include "explore/process_steps.h"
 
 #include <dasim.h>
-#include <stdbool.h>
 
 /* One resource. Without gaps: nodes are compared as bytes. */
 typedef struct node_desk {

@@ -19,7 +19,6 @@
 #include "kernel/steps.h"
 
 #include <glib.h>
-#include <stdbool.h>
 
 typedef struct step_times {
     int64_t tick;       /* ns; 0: any time can pass between two steps */

@@ -208,7 +208,7 @@ bool explore_decides(const exploration *x, const property *p)
 
 const char *properties_obstacle(const exploration *x, const property *p)
 {
-    _Static_assert(CLIENT_RESOURCES_MAX == 32, "a reason names this limit");
+    static_assert(CLIENT_RESOURCES_MAX == 32, "a reason names this limit");
     const bool is_of_lock = g_strcmp0(p->service, DASIM_MUTEX) == 0;
     if (!properties_concern_clients(x, p)) {
         return "a search does not follow the calls of a component to the one below it";

@@ -9,7 +9,6 @@
 #ifndef DASIM_EXPLORE_RECENT_STEPS_H
 #define DASIM_EXPLORE_RECENT_STEPS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { RECENT_BITS = 16 };

@@ -99,8 +99,8 @@ bool explore_faults(exploration *x, const char *text, GError **error)
             error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
             "'%s' is no list of faults such as \"loss 2, duplicate 1, crash 1, pause 1\" or "
             "\"crash 1 of 1 2\", in which only nodes 1 and 2 can crash, or \"restart 1\"; only "
-            "crash and restart take \"of\"; name "
-            "each kind once, with a number from 1 to %d (crashes and restarts count together)",
+            "crash and restart take \"of\"; name each kind once, with a number from 1 to %d "
+            "(crashes and restarts count together)",
             text, FAULTS_MAX);
     }
     return fine;
@@ -245,7 +245,7 @@ static void append_omissions(const exploration *x, GString *text)
         {OMITS_OWN_CYCLE, "events do not overtake the messages of a node to itself for ever"},
         {OMITS_OVERTAKING_CYCLE, "no process that waits in a call is overtaken for ever"},
     };
-    _Static_assert(LED_TERMS == 8, "the words contain this number");
+    static_assert(LED_TERMS == 8, "the words contain this number");
     for (size_t i = 0; i < G_N_ELEMENTS(restrictions) && !x->result.steps; i++) {
         if (x->result.omissions & restrictions[i].kind) {
             const bool hides_state =

@@ -37,7 +37,7 @@ static bool is_optional(const successors *s, uint32_t input, fate f)
 
 static origin origin_of(const successors *s, uint32_t input, fate f, uint32_t choice)
 {
-    _Static_assert(SEARCH_NODES_MAX <= 16, "an origin has four bits for a node");
+    static_assert(SEARCH_NODES_MAX <= 16, "an origin has four bits for a node");
     return (origin){.state = s->state,
                     .input = input,
                     .node = s->node % 16,
@@ -265,7 +265,7 @@ static void crash_within(successors *s, uint32_t input, uint32_t place, uint32_t
         end_within(s, SEARCH_PROBLEM, input, FATE_ARRIVES, 0);
         return;
     }
-    _Static_assert(FATE_CRASH + STEP_CRASHES_MAX <= UINT8_MAX, "an origin has a byte for a fate");
+    static_assert(FATE_CRASH + STEP_CRASHES_MAX <= UINT8_MAX, "an origin has a byte for a fate");
     for (fate f = FATE_CRASH; next != 0 && !is_over(s); f++) {
         const node_crash crash = *node_steps_crash(s->nodes, next);
         uint32_t index = crash.result;

@@ -10,7 +10,6 @@
 #ifndef DASIM_EXPLORE_VISITED_H
 #define DASIM_EXPLORE_VISITED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { BUCKET_SLOTS = 5 };

@@ -16,7 +16,6 @@
 #include "observe/window.h"
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdio.h>
 
 /* Describes a run. The texts are valid during exporter.begin() only. */

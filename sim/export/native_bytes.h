@@ -13,7 +13,6 @@
 #include "base/varint.h"
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -34,7 +34,7 @@ typedef struct frame_header {
     uint32_t previous;    /* low half of the checksum of the previous frame; 0 in the head */
 } frame_header;
 
-_Static_assert(sizeof(frame_header) == FRAME_HEADER, "frame_header is copied to the file");
+static_assert(sizeof(frame_header) == FRAME_HEADER, "frame_header is copied to the file");
 
 /* `frame` is a header, followed by the compressed contents. Chains it to the frame with the
  * checksum `previous` (0: none), and returns its own checksum. */

@@ -17,6 +17,7 @@
 #include <errno.h>
 #include <malloc.h>
 #include <stdarg.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -342,7 +343,7 @@ void free(void *p)
 void *calloc(size_t count, size_t size)
 {
     size_t bytes;
-    if (__builtin_mul_overflow(count, size, &bytes)) {
+    if (ckd_mul(&bytes, count, size)) {
         errno = ENOMEM;
         return NULL;
     }
@@ -390,7 +391,7 @@ void *realloc(void *p, size_t size)
 void *reallocarray(void *p, size_t count, size_t size)
 {
     size_t bytes;
-    if (__builtin_mul_overflow(count, size, &bytes)) {
+    if (ckd_mul(&bytes, count, size)) {
         errno = ENOMEM;
         return NULL;
     }

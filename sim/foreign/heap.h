@@ -13,7 +13,6 @@
 #ifndef DASIM_FOREIGN_HEAP_H
 #define DASIM_FOREIGN_HEAP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>

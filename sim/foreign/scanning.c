@@ -50,7 +50,7 @@ int sscanf(const char *text, const char *format, ...)
 }
 
 #define OTHER_NAME(version, function)                                                              \
-    __typeof__(function) __##version##_##function __attribute__((alias(#function)))
+    typeof(function) __##version##_##function __attribute__((alias(#function)))
 OTHER_NAME(isoc99, sscanf);
 OTHER_NAME(isoc99, vsscanf);
 OTHER_NAME(isoc23, sscanf);

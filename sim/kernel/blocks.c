@@ -33,7 +33,7 @@ typedef struct spare_list {
     spare_block all[SPARE_BLOCKS];
     uint32_t next;
 } spare_list;
-static _Thread_local spare_list spares, spare_constants;
+static thread_local spare_list spares, spare_constants;
 
 size_t block_unused_before(size_t size)
 {
@@ -87,7 +87,7 @@ static unsigned char *reserve(unsigned char *at, size_t used)
 /* The block ends with its last page. So it is aligned to cache lines if `size` is. */
 void *block_new(size_t size)
 {
-    static _Alignas(16) unsigned char nothing[16];
+    static alignas(16) unsigned char nothing[16];
     unsigned char *spare = size > 0 ? take_spare(size) : nothing;
     if (spare) {
         return spare;

@@ -12,7 +12,7 @@
 
 enum { PAGE_BYTES = 4096 };
 
-COLD static _Noreturn void abandon_wrong_self(void)
+[[noreturn]] COLD static void abandon_wrong_self(void)
 {
     module_abandon(MODULE_MISUSE, "it called a function of dasim.h with a wrong `self`");
 }
@@ -624,7 +624,7 @@ static void api_disarm(dasim_node *self, uint32_t timer)
 static int64_t api_clock(dasim_node *self)
 {
     const handler *h = enter(self);
-    _Static_assert(STACK_MAX <= 8, "clock_readers has a bit for each component");
+    static_assert(STACK_MAX <= 8, "clock_readers has a bit for each component");
     h->world->clock_readers |= (uint8_t)(1u << h->component);
     note_timer(h->world, h->component, 0);
     bool hides_steps = h->world->steps_clock == 0 && has_monotonic_clock(h->world, h->component);
@@ -907,7 +907,7 @@ static bool api_sync(dasim_node *self)
     return good;
 }
 
-__attribute__((noreturn)) static void api_leave(dasim_node *self, const char *reason)
+[[gnu::noreturn]] static void api_leave(dasim_node *self, const char *reason)
 {
     char text[sizeof((module_failure *)NULL)->text];
     const handler *h = handler_of(self);

@@ -32,7 +32,7 @@
 
 /* An invariant that holds in every build. */
 #define ALWAYS(condition) (LIKELY(condition) ? (void)0 : kernel_abort(#condition, __LINE__))
-_Noreturn void kernel_abort(const char *condition, int line);
+[[noreturn]] void kernel_abort(const char *condition, int line);
 
 /* For memory that the system can refuse: then it is no bug, and on_abort() of confine/limits.c says
  * why the process ends. */
@@ -132,7 +132,7 @@ typedef struct event {
     /* The body follows, or the number of its slot in `long_bodies`. */
 } event;
 
-_Static_assert(sizeof(event) == 32, "bodies are aligned to 16");
+static_assert(sizeof(event) == 32, "bodies are aligned to 16");
 
 /* The body of an alarm that waits at its node. */
 typedef struct waiting_alarm {
@@ -219,7 +219,7 @@ typedef struct component_call {
 typedef struct waiting_call {
     component_call call;
     union {
-        _Alignas(16) unsigned char arg[ARGUMENT_INLINE];
+        alignas(16) unsigned char arg[ARGUMENT_INLINE];
         void *block; /* if size > ARGUMENT_INLINE */
     };
 } waiting_call;
@@ -233,8 +233,8 @@ typedef struct post {
  * after it this structure. An unusable page follows. So a module that writes past the end of them
  * crashes, and never reaches the data of the kernel. */
 typedef struct module_view {
-    _Alignas(16) dasim_envelope message;
-    _Alignas(16) dasim_node self;
+    alignas(16) dasim_envelope message;
+    alignas(16) dasim_node self;
 } module_view;
 
 /* What is checked after a handler, besides the guard bytes; see guards.c. */

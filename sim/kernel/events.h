@@ -9,7 +9,7 @@
 
 #include "base/short_copy.h"
 
-_Static_assert((int)SHORT_COPY_MAX <= INLINE_MIN, "a short body fits into its event");
+static_assert((int)SHORT_COPY_MAX <= INLINE_MIN, "a short body fits into its event");
 
 /* The index in `long_bodies` for a body of this size, from 1 to 2^31. */
 static inline uint32_t body_class(uint32_t size)

@@ -277,7 +277,7 @@ void module_describe_full_stack(char *text, size_t size)
 }
 
 /* Without the stack of its callers, only this line can be saved. */
-_Noreturn static void end_without_stack(const world *w)
+[[noreturn]] static void end_without_stack(const world *w)
 {
     const handler *h = &w->handler;
     fprintf(stderr,

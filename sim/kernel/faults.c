@@ -103,7 +103,7 @@ void crash_after_indications(world *w, uint32_t node)
 /* A bit for each component that uses this one, directly or through others. */
 static uint8_t components_above(const world *w, uint32_t component)
 {
-    _Static_assert(STACK_MAX <= 8, "a component needs a bit");
+    static_assert(STACK_MAX <= 8, "a component needs a bit");
     uint32_t reached = 1u << component;
     for (uint32_t i = component; i < w->config.stack_size; i++) {
         for (uint32_t k = 0; (reached >> i & 1) && k < w->stack[i].upper_count; k++) {

@@ -16,11 +16,10 @@
 #include "kernel/record.h"
 
 #include <dasim_channel.h>
-#include <stdbool.h>
 #include <string.h>
 
-_Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__,
-               "digests are defined over little-endian bytes");
+static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__,
+              "digests are defined over little-endian bytes");
 
 enum { PACK_HEAD_MAX = 5 * sizeof(uint64_t) }; /* bytes before the body */
 

@@ -8,7 +8,6 @@
 #ifndef DASIM_KERNEL_RECORD_H
 #define DASIM_KERNEL_RECORD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define NOBODY UINT32_MAX /* no node; the same as DASIM_NO_NODE */

@@ -9,7 +9,6 @@
 #ifndef DASIM_KERNEL_STACK_BARRIER_H
 #define DASIM_KERNEL_STACK_BARRIER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Jobs place a barrier only after a call with true. A call with false removes it. Only for the

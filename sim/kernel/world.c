@@ -12,7 +12,7 @@ static const uint64_t calls_per_pair = 100;
 
 static const volatile sig_atomic_t never_interrupted;
 
-_Noreturn void kernel_abort(const char *condition, int line)
+[[noreturn]] void kernel_abort(const char *condition, int line)
 {
     fprintf(stderr, "dasim: a bug in dasim: kernel, line %d: %s\n", line, condition);
     abort();

@@ -234,7 +234,7 @@ const world *modules_world(void); /* to which that function belongs */
  * events or one step of a search. 0: it runs none now. */
 uint32_t modules_job(void);
 /* Ends the function of the module that is running, and the run. Only if module_is_running(). */
-_Noreturn void module_abandon(module_error error, const char *text);
+[[noreturn]] void module_abandon(module_error error, const char *text);
 /* Writes module_failure.calls, from the stack of the process; NULL: nobody does. */
 extern void (*module_name_calls)(char *text, size_t size);
 /* A handler of signals calls this at each invalid access. True: a foreign module has written to its

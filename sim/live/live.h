@@ -8,7 +8,6 @@
 #ifndef DASIM_LIVE_LIVE_H
 #define DASIM_LIVE_LIVE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #ifdef __wasm__ /* the page can call the function by this name */

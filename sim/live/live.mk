@@ -19,11 +19,14 @@ live_object = $(patsubst %.c,$(LIVE_DIR)/obj/%.o,$(1))
 LIVE_OBJECTS := $(call live_object,$(LIVE_SOURCES) $(ALGORITHMS) $(ALGORITHM_PARTS)) \
                 $(LIVE_LUA:%=$(LIVE_DIR)/obj/lua/%.o)
 
-LIVE_FLAGS = --target=wasm32-wasi -Oz -g0 -std=gnu23 -ffp-contract=off $(DEPEND) -Iinclude -Isim \
+# The wasi-libc of Debian 12 is in folders with the former name of the target.
+LIVE_FLAGS = --target=wasm32-wasip1 -isystem /usr/include/wasm32-wasi \
+             -Oz -g0 -std=gnu23 -ffp-contract=off $(DEPEND) -Iinclude -Isim \
              -I$(LIVE_DIR)/include -D_WASI_EMULATED_SIGNAL -D_WASI_EMULATED_MMAN \
              -DDASIM_VERSION='"$(VERSION)"'
 LIVE_HOST_FLAGS = $(LIVE_FLAGS) $(WARNINGS) -Isim/live/glib -I$(LUA_SOURCE)/src
-LIVE_LINK := --target=wasm32-wasi -mexec-model=reactor -O2 -lwasi-emulated-signal \
+LIVE_LINK := --target=wasm32-wasip1 -B/usr/lib/wasm32-wasi -L/usr/lib/wasm32-wasi \
+             -mexec-model=reactor -O2 -lwasi-emulated-signal \
              -Wl,--export-table,--export=malloc,--strip-all,--stack-first,-z,stack-size=1048576
 
 live: $(LIVE_FILE) ## build the simulator for the HTML page (WebAssembly)

@@ -173,7 +173,7 @@ breaches *breaches_new(const world *w)
 
 void breaches_note_unhandled(breaches *b, uint32_t component, uint32_t op)
 {
-    _Static_assert(DASIM_OWN <= 64, "`unhandled` has a bit for each operation of dasim.h");
+    static_assert(DASIM_OWN <= 64, "`unhandled` has a bit for each operation of dasim.h");
     b->components[component].unhandled |= UINT64_C(1) << op;
 }
 

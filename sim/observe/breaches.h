@@ -12,7 +12,6 @@
 #include "observe/moment.h"
 
 #include <glib.h>
-#include <stdbool.h>
 
 typedef struct breaches breaches;
 

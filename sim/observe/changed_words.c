@@ -17,7 +17,7 @@
 
 enum { LINE_WORDS = 16, GROUP_WORDS = 64 /* one for each bit of a uint64_t */ };
 
-_Static_assert(LINE_WORDS *WORD_BYTES <= READABLE_AFTER_STATE, "the last line can be read");
+static_assert(LINE_WORDS * WORD_BYTES <= READABLE_AFTER_STATE, "the last line can be read");
 
 /* A part of a block: at most GROUP_WORDS words. */
 typedef struct group {

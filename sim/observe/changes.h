@@ -7,7 +7,6 @@
 
 #include "kernel/world.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* A new value of a field. */

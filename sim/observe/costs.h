@@ -39,7 +39,6 @@
 
 #include "base/map.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct message_count {

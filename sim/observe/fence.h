@@ -8,7 +8,6 @@
 #ifndef DASIM_OBSERVE_FENCE_H
 #define DASIM_OBSERVE_FENCE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The largest tokens that one resource has accepted. */

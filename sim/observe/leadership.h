@@ -10,8 +10,6 @@
 
 #include "kernel/world.h"
 
-#include <stdbool.h>
-
 typedef enum leader_step {
     LEADER_OTHER, /* not about the election */
     LEADER_NAMED, /* r->node names a leader, or NOBODY */

@@ -27,8 +27,6 @@
 
 #include <glib.h>
 
-#include <stdbool.h>
-
 /* One value of the waiting time or the time of an access; without these, of the response time. */
 typedef struct timed_request {
     int64_t at, took; /* ns */

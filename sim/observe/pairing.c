@@ -18,7 +18,7 @@ typedef struct request {
     uint64_t hashes; /* byte i is the hash of field i */
     uint32_t size;
     bool is_answered;
-    _Alignas(8) unsigned char body[];
+    alignas(8) unsigned char body[];
 } request;
 
 /* The requests of one kind on one node. */

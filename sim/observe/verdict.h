@@ -6,7 +6,6 @@
 #define DASIM_OBSERVE_VERDICT_H
 
 #include <stddef.h>
-#include <stdbool.h>
 
 typedef enum verdict {
     VERDICT_HOLDS,

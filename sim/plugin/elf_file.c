@@ -105,7 +105,7 @@ static bool find_segments(elf_file *e)
     const ElfW(Ehdr) *h = (const void *)e->bytes;
     uint64_t end = 0;
     if (!fits(0, sizeof *h, e->size) || h->e_phentsize != sizeof *e->segments ||
-        h->e_phnum > SEGMENTS_MAX || h->e_phoff % _Alignof(ElfW(Phdr)) != 0 ||
+        h->e_phnum > SEGMENTS_MAX || h->e_phoff % alignof(ElfW(Phdr)) != 0 ||
         !fits(h->e_phoff, (uint64_t)h->e_phnum * h->e_phentsize, e->size)) {
         return false;
     }
@@ -131,7 +131,7 @@ static bool find_dynamics(elf_file *e)
     uint64_t rest = 0;
     for (const ElfW(Phdr) *s = e->segments; s < e->segments + e->segment_count; s++) {
         if (s->p_type == PT_DYNAMIC) { /* the dynamic linker uses the last one */
-            e->dynamics = elf_at(e, s->p_vaddr, 0, _Alignof(ElfW(Dyn)));
+            e->dynamics = elf_at(e, s->p_vaddr, 0, alignof(ElfW(Dyn)));
             find(e, s->p_vaddr, &rest);
         }
     }
@@ -205,13 +205,13 @@ static bool count_symbols(elf_file *e)
     /* A damaged table can count billions of symbols, which the file does not contain. */
     return e->symbol_count > 0 &&
            elf_at(e, elf_value(e, DT_SYMTAB), (uint64_t)e->symbol_count * sizeof(ElfW(Sym)),
-                  _Alignof(ElfW(Sym)));
+                  alignof(ElfW(Sym)));
 }
 
 const ElfW(Sym) * elf_symbol(const elf_file *e, uint64_t i)
 {
     return elf_at(e, elf_value(e, DT_SYMTAB) + i * sizeof(ElfW(Sym)), sizeof(ElfW(Sym)),
-                  _Alignof(ElfW(Sym)));
+                  alignof(ElfW(Sym)));
 }
 
 uint64_t elf_find(const elf_file *e, const char *name)

@@ -9,7 +9,6 @@
 #define DASIM_PLUGIN_ELF_FILE_H
 
 #include <link.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

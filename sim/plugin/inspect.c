@@ -410,7 +410,7 @@ static bool inspect_relocation(const report *r, const elf_file *e, const ElfW(Re
 static bool inspect_relocations(const report *r, const elf_file *e, int64_t table, int64_t bytes)
 {
     uint64_t size = elf_value(e, bytes);
-    const ElfW(Rela) *all = elf_at(e, elf_value(e, table), size, _Alignof(ElfW(Rela)));
+    const ElfW(Rela) *all = elf_at(e, elf_value(e, table), size, alignof(ElfW(Rela)));
     if (size > 0 && all == NULL) {
         return refuse_damage(r);
     }
@@ -455,7 +455,7 @@ static bool inspect_packed(const report *r, const elf_file *e)
 static bool is_foreign(const elf_file *e)
 {
     const dasim_algorithm *a =
-        elf_at(e, elf_find(e, "dasim_module"), sizeof *a, _Alignof(dasim_algorithm));
+        elf_at(e, elf_find(e, "dasim_module"), sizeof *a, alignof(dasim_algorithm));
     return a && a->magic == DASIM_MAGIC && a->abi == DASIM_ABI && a->size == sizeof *a &&
            *(const unsigned char *)&a->foreign != 0;
 }

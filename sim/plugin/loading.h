@@ -16,7 +16,6 @@
 
 #include <dasim.h>
 #include <gmodule.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 bool plugin_check_file(const char *file, GError **error);

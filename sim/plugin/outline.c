@@ -14,7 +14,7 @@
 static const char *text_of(const elf_file *e, uint64_t pointer)
 {
     uint64_t size = elf_value(e, DT_RELASZ);
-    const ElfW(Rela) *all = elf_at(e, elf_value(e, DT_RELA), size, _Alignof(ElfW(Rela)));
+    const ElfW(Rela) *all = elf_at(e, elf_value(e, DT_RELA), size, alignof(ElfW(Rela)));
     for (uint64_t i = 0; all && i < size / sizeof *all; i++) {
         if (all[i].r_offset == pointer && ELF64_R_SYM(all[i].r_info) == 0) {
             return elf_text(e, (uint64_t)all[i].r_addend);

@@ -3,7 +3,6 @@
 #include "text/escape.h"
 
 #include <fcntl.h>
-#include <stdbool.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

@@ -305,10 +305,10 @@ bool operation_has_valid_id(const dasim_message *o, const void *arg, const dasim
  * {node, term}, or has not set all members. An unset member contains a pattern. */
 static bool has_all_members(const operation *o, const void *arg, char *error, size_t error_size)
 {
-    _Static_assert(offsetof(dasim_lock, reserved) == offsetof(dasim_leader, reserved) &&
-                       offsetof(dasim_lock, fencing) == offsetof(dasim_leader, term) &&
-                       sizeof(dasim_lock) == sizeof(dasim_leader),
-                   "one layout");
+    static_assert(offsetof(dasim_lock, reserved) == offsetof(dasim_leader, reserved) &&
+                      offsetof(dasim_lock, fencing) == offsetof(dasim_leader, term) &&
+                      sizeof(dasim_lock) == sizeof(dasim_leader),
+                  "one layout");
     const dasim_field *fields = o->message.fields;
     dasim_lock lock = {0};
     if (fields == lock_fields || fields == grant_fields || fields == leader_fields) {

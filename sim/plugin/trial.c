@@ -80,7 +80,7 @@ static void prepare_child(void)
     alarm(SECONDS);
 }
 
-G_GNUC_NORETURN static void child_main(const trial_case *cases, size_t count, int pipe)
+[[noreturn]] static void child_main(const trial_case *cases, size_t count, int pipe)
 {
     const char **files = g_new0(const char *, count + 1);
     for (size_t i = 0; i < count; i++) {

@@ -69,7 +69,7 @@ static bool vet_pointer(const report *r, const char *member, const char *owner, 
 static bool vet_list(const report *r, const char *member, const char *owner, const void *list)
 {
     return vet_pointer(r, member, owner, (uintptr_t)list, "a list") &&
-           vet_place(r, list, _Alignof(void *));
+           vet_place(r, list, alignof(void *));
 }
 
 /* A bool with another byte than 0 or 1 can be true in one place and false in another. */
@@ -730,7 +730,7 @@ static bool vet_pointers(const report *r, const dasim_algorithm *a)
     for (size_t i = 0; i < G_N_ELEMENTS(members); i++) {
         const uintptr_t address = members[i].address;
         if (!vet_pointer(r, members[i].name, "the algorithm", address, members[i].kind) ||
-            (members[i].kind == list && !vet_place(r, (const void *)address, _Alignof(void *)))) {
+            (members[i].kind == list && !vet_place(r, (const void *)address, alignof(void *)))) {
             return false;
         }
     }
@@ -740,7 +740,7 @@ static bool vet_pointers(const report *r, const dasim_algorithm *a)
 bool vet_algorithm(const char *file, const dasim_algorithm *a, const char *name, GError **error)
 {
     const report r = {file, error};
-    return vet_place(&r, a, _Alignof(dasim_algorithm)) && vet_version(&r, a) &&
+    return vet_place(&r, a, alignof(dasim_algorithm)) && vet_version(&r, a) &&
            vet_pointers(&r, a) && vet_flag(&r, &a->foreign) && vet_identity(&r, a, name) &&
            vet_uses(&r, a) && vet_operations(&r, a, true) && vet_operations(&r, a, false) &&
            vet_names(&r, "promise", a->promises) && vet_costs(&r, a->costs) &&

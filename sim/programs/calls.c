@@ -17,6 +17,7 @@
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdckdint.h>
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/ioctl.h>
@@ -211,7 +212,7 @@ static void wait_until(thread *t, wait_kind kind, int64_t time, uint64_t clock)
 
 void call_sees_step(thread *t, int64_t step)
 {
-    if (t->until_date && __builtin_sub_overflow(t->until, step, &t->until)) {
+    if (t->until_date && ckd_sub(&t->until, t->until, step)) {
         t->until = step < 0 ? PROGRAM_NEVER : INT64_MIN;
     }
 }

@@ -24,7 +24,8 @@ enum { SUBSTITUTE = 0x1A };    /* for a zero byte, which would end the text */
 /* ------------------------------------------------------------------------------------- start */
 
 /* In the new process. */
-static _Noreturn void become(char **words, char **environment, const char *path, const int pipes[6])
+[[noreturn]] static void become(char **words, char **environment, const char *path,
+                                const int pipes[6])
 {
     sigset_t none;
     sigemptyset(&none);

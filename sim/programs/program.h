@@ -11,7 +11,6 @@
 #define DASIM_PROGRAMS_PROGRAM_H
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct program program;

@@ -2,7 +2,6 @@
 #ifndef DASIM_PROGRAMS_REGISTERS_H
 #define DASIM_PROGRAMS_REGISTERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

@@ -337,7 +337,7 @@ static const char select_sweep[] =
     ") later USING (algorithm)"
     " WHERE m.sweep = s.id AND later.sweep > s.id AND later.digest <> m.digest)"
     " FROM sweeps s WHERE id = ?1";
-_Static_assert(RUN_LIMIT == 1 && RUN_CHECK == 2, "select_cells counts such runs");
+static_assert(RUN_LIMIT == 1 && RUN_CHECK == 2, "select_cells counts such runs");
 static const char select_cells[] =
     "SELECT c.id, c.settings, c.nodes, s.unexpected, s.inconclusive, s.failed, (SELECT algorithm "
     "FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1), "

@@ -21,7 +21,7 @@ static void add_cell(text_table *t, const analysis *a, sqlite3_stmt *row)
 bool report_append_limits(store *s, const analysis *a, text_table_style style, GString *out,
                           GError **error)
 {
-    _Static_assert(RUN_LIMIT == 1, "the query selects the runs with this status");
+    static_assert(RUN_LIMIT == 1, "the query selects the runs with this status");
     static const query_table table = {
         "SELECT l.key, min(r.seed), r.explanation FROM json_each(?1) l "
         "JOIN runs r ON r.cell = l.value WHERE r.status = 1 GROUP BY l.key ORDER BY l.key",

@@ -91,7 +91,7 @@ static void add_fault(text_table *t, const analysis *a, sqlite3_stmt *row)
     "SELECT line, count(*), min(cell), sum(missed), sum(runs), seed, text, nth, faults, rank "     \
     "FROM parts GROUP BY line, iif(is_other, 0, nth), iif(is_other, NULL, own) "                   \
     "ORDER BY is_other, sum(missed) < sum(runs), line, nth, own"
-_Static_assert(RANK_MAX == 5, "the query has this number");
+static_assert(RANK_MAX == 5, "the query has this number");
 
 bool report_append_missed_faults(store *s, const analysis *a, text_table_style style, GString *out,
                                  GError **error)

@@ -4,7 +4,6 @@
 #ifndef DASIM_REPORT_SEAL_H
 #define DASIM_REPORT_SEAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 typedef enum seal_language { SEAL_LUA, SEAL_MARKDOWN } seal_language;

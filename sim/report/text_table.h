@@ -4,7 +4,6 @@
 #define DASIM_REPORT_TEXT_TABLE_H
 
 #include <glib.h>
-#include <stdbool.h>
 
 typedef struct text_table text_table;
 

@@ -7,7 +7,6 @@
 #include "base/jump.h"
 #include "plugin/plugin.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>

@@ -14,7 +14,6 @@
 
 #include <inttypes.h>
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -44,7 +43,7 @@ void _pthread_cleanup_pop(struct _pthread_cleanup_buffer *last, int runs_it);
 /* A signal can interrupt a module inside the C library. There, a function can have registered work
  * for longjmp(), and that of sscanf() crashes: it unlocks a stream that has no lock. Modules have
  * no real streams, so the list of this work is emptied first. */
-_Noreturn static void abandon(module_error error, const char *text)
+[[noreturn]] static void abandon(module_error error, const char *text)
 {
 #ifdef __GLIBC__
     _pthread_cleanup_pop(&(struct _pthread_cleanup_buffer){0}, false);
@@ -191,7 +190,7 @@ static void describe(int number, const siginfo_t *info, void *context, char *tex
     }
 }
 
-_Noreturn static void end_with(int status, const char *line)
+[[noreturn]] static void end_with(int status, const char *line)
 {
     ssize_t written = write(STDERR_FILENO, line, strlen(line));
     (void)written;
@@ -246,7 +245,7 @@ static bool had_alignment_check(const void *context)
 }
 
 /* A handler can damage the kernel's data, so that dasim crashes only after the handler. */
-_Noreturn static void end_after_own_crash(void)
+[[noreturn]] static void end_after_own_crash(void)
 {
     const world *w = modules_world();
     module_failure last;

@@ -18,7 +18,6 @@
 #include "script/scenario.h"
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { CRASHES_HANDLER_MS = 5000 };

@@ -7,7 +7,6 @@
 #define DASIM_SANDBOX_FORMULA_H
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct formula formula;

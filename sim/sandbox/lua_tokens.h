@@ -5,7 +5,6 @@
 #ifndef DASIM_SANDBOX_LUA_TOKENS_H
 #define DASIM_SANDBOX_LUA_TOKENS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 typedef struct source {

@@ -4,7 +4,6 @@
 #ifndef DASIM_SANDBOX_OPCODES_H
 #define DASIM_SANDBOX_OPCODES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum opcode {

@@ -9,7 +9,6 @@
 #include "sandbox/safe_power.h"
 
 #include <math.h>
-#include <stdbool.h>
 
 typedef struct sum { /* high + low, where |low| is at most half a unit of high */
     double high, low;

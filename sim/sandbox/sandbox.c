@@ -27,7 +27,7 @@
 #define DEPTH_SUSPECT 100000  /* nested calls: then they used up the memory */
 #define COLLECTIONS_MAX 8     /* each visits up to 64 MiB of objects */
 
-_Thread_local sandbox *sandbox_running;
+thread_local sandbox *sandbox_running;
 
 static int64_t cpu_now(void)
 {

@@ -20,7 +20,6 @@
 
 #include <glib.h>
 #include <lua.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

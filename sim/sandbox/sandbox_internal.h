@@ -69,7 +69,7 @@ struct sandbox {
 
 /* The sandbox whose protected call this thread executes, or NULL: for functions that Lua calls
  * without a state. */
-extern _Thread_local sandbox *sandbox_running;
+extern thread_local sandbox *sandbox_running;
 
 /* Begins and ends a protected call in which `thread` runs. sandbox_begin() returns the locale that
  * sandbox_finish() needs. */

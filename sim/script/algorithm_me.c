@@ -63,7 +63,7 @@ static void push_constant(lua_State *L, lua_component *c, lua_Integer which)
                                                : c->self->nodes / 2 + 1);
 }
 
-G_GNUC_NORETURN static void fail_field(lua_State *L, int numbers, const char *words)
+[[noreturn]] static void fail_field(lua_State *L, int numbers, const char *words)
 {
     name_set known = {0}, fields = {0};
     char found[128], hint[96] = "";
@@ -128,7 +128,7 @@ bool is_way_to_wait(const char *name)
     return g_strv_contains(names, name);
 }
 
-G_GNUC_NORETURN static void fail_method(lua_State *L, const char *name)
+[[noreturn]] static void fail_method(lua_State *L, const char *name)
 {
     name_set all = {0};
     char words[200], hint[96];
@@ -143,7 +143,7 @@ G_GNUC_NORETURN static void fail_method(lua_State *L, const char *name)
 }
 
 /* Argument 2 is neither a field nor a method. */
-G_GNUC_NORETURN static void fail_member(lua_State *L)
+[[noreturn]] static void fail_member(lua_State *L)
 {
     const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
     const source *text = &script_of(L)->text;

@@ -230,7 +230,7 @@ static void refuse_rest(const builder *b, int table, const char *key, const name
     lua_settop(b->L, table - 1);
 }
 
-G_GNUC_NORETURN static void fail_missing(const builder *b, const char *key, const char *name)
+[[noreturn]] static void fail_missing(const builder *b, const char *key, const char *name)
 {
     fail_at(b->L, algorithm_line(b->L, b->d, key, NULL),
             "%s has no handler for %s; write %s = { %s = function(me, m) ... end }",

@@ -5,7 +5,6 @@
 #include "sandbox/sandbox.h"
 
 #include <lauxlib.h>
-#include <stdbool.h>
 #include <string.h>
 
 enum { HEADER_SIZE = 4 + 1 + 1 + 6 + 3 + 8 + 8 };

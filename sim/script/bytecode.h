@@ -6,7 +6,6 @@
 #define DASIM_SCRIPT_BYTECODE_H
 
 #include <lua.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef enum fact_kind {

@@ -684,7 +684,7 @@ void bytecode_report(const input *in, const body *code, const variable *variable
                 read_removal(in, code, n);
             }
             read_find(in, code, n);
-            /* fall through */
+            [[fallthrough]];
         case OP_SETTABLE:
         case OP_SETI:
         case OP_SETFIELD:
@@ -717,7 +717,7 @@ void bytecode_report(const input *in, const body *code, const variable *variable
         case OP_EQ:
             read_comparison_with(in, code, n, a, b);
             read_comparison_with(in, code, n, b, a);
-            /* fall through */
+            [[fallthrough]];
         case OP_LT:
         case OP_LE:
             read_length(in, code, n, a, b, (i & 0x7F) == OP_LE);

@@ -5,7 +5,6 @@
 #include "sandbox/opcodes.h"
 #include "script/bytecode.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

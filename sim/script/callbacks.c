@@ -321,7 +321,7 @@ static void push_state(lua_State *L, const world *w, const void *block, state_fi
     }
 }
 
-G_GNUC_NORETURN static void fail_field(lua_State *L, const world *w, const location *p)
+[[noreturn]] static void fail_field(lua_State *L, const world *w, const location *p)
 {
     const char *names[NAMES_MAX + 1] = {"up", "crashes", "local_time"};
     const world_config *config = world_config_of(w);

@@ -38,8 +38,8 @@ void judgement_add_built_in(judgement *j, shape_kind kind);
 /* "run.nodes[...].term". The text stays on the stack. */
 const char *value_path_push(lua_State *L, const value_path *path);
 /* Both raise the error that explains the mistake. */
-G_GNUC_NORETURN void comparison_refuse_index(lua_State *L, const fact *f);
-G_GNUC_NORETURN void judgement_refuse(const judgement *j, const shape *value);
+[[noreturn]] void comparison_refuse_index(lua_State *L, const fact *f);
+[[noreturn]] void judgement_refuse(const judgement *j, const shape *value);
 bool judgement_is_mistake(const judgement *j);
 /* The field can belong to any table, so only a text that resembles a right one counts, and only if
  * the scenario cannot make this text. */

@@ -50,7 +50,7 @@ typedef struct search {
 } search;
 
 /* A global variable that the file has not set is usually one whose `local` is missing. */
-G_GNUC_NORETURN static void refuse_in_handler(const search *s, const fact *f, const char *name)
+[[noreturn]] static void refuse_in_handler(const search *s, const fact *f, const char *name)
 {
 #define SHARED "%s changes the variable %s, which all nodes would share; "
 #define AS_FIELD "declare %s in state = { ... } and write me.%s"

@@ -22,7 +22,7 @@ static void charge_search(lua_State *L, const char *name)
     sandbox_charge(L, SEARCH_UNITS + BYTE_UNITS * strlen(name));
 }
 
-G_GNUC_NORETURN static void fail_file(lua_State *L, int index, const location *p, const char *what)
+[[noreturn]] static void fail_file(lua_State *L, int index, const location *p, const char *what)
 {
     script_of(L)->unreadable = true;
     fail_value(L, index, p, "", "a file that can be read: %s", what);

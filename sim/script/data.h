@@ -47,7 +47,7 @@ int64_t data_number(const data *d, const cell *c, int64_t unit, const char *expe
 
 /* "<name>:<line>: found <cell>, expected <text>"; the second function is for other texts. Only
  * cells of .csv files are quoted. */
-G_GNUC_NORETURN void data_fail(const data *d, const cell *c, const char *expected);
-G_GNUC_NORETURN void data_fail_words(const data *d, const char *found, const char *expected);
+[[noreturn]] void data_fail(const data *d, const cell *c, const char *expected);
+[[noreturn]] void data_fail_words(const data *d, const char *found, const char *expected);
 
 #endif

@@ -12,7 +12,6 @@
 #include "script/bytecode.h"
 
 #include <glib.h>
-#include <stdbool.h>
 
 /* A user puts this at the start of its own structure, and sets `L` and the callbacks that it needs.
  * During a callback, `object` is the index of the function or table on the Lua stack. */

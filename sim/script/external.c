@@ -45,7 +45,7 @@ void external_begin_run(const volatile sig_atomic_t *interrupted)
 }
 
 /* Ends the run. The answers that the program has written before still count. */
-_Noreturn static void fail(dasim_node *self, const char *reason)
+[[noreturn]] static void fail(dasim_node *self, const char *reason)
 {
     module_record_indications(self);
     dasim_leave(self, reason);

@@ -281,7 +281,7 @@ const char *request_mistake(const open_request *r)
          i++) {
         has_other_stream |= r->list.values[i] >= 0;
     }
-    _Static_assert(STREAMS == 3, "the message names them");
+    static_assert(STREAMS == 3, "the message names them");
     if (has_other_stream) {
         return "its client has named a stream that does not exist; programs have the streams 0, 1 "
                "and 2";

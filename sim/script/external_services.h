@@ -13,7 +13,6 @@
 #include "kernel/world.h"
 
 #include <dasim.h>
-#include <stdbool.h>
 
 /* All data are empty again: a new run begins. */
 void services_clear(void);

@@ -8,7 +8,7 @@
 #include <string.h>
 
 enum { FAULTS_MAX = 100000 };
-_Static_assert((int)FAULTS_MAX <= (int)DELAYED_FAULTS_MAX, "each fault can have a delay");
+static_assert((int)FAULTS_MAX <= (int)DELAYED_FAULTS_MAX, "each fault can have a delay");
 
 static fault_handle *new_fault(lua_State *L, uint32_t fault_count, uint32_t rule_count)
 {

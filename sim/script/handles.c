@@ -11,6 +11,7 @@
 
 #include <lauxlib.h>
 #include <math.h>
+#include <stdckdint.h>
 #include <string.h>
 
 static const char keys[HANDLE_KINDS]; /* addresses only */
@@ -108,7 +109,7 @@ static bool watch_comparison(lua_State *L, time_relation relation, int64_t a, in
                              time_terms terms)
 {
     int64_t difference; /* a field can contain any value */
-    if (__builtin_sub_overflow(a, b, &difference) || difference == INT64_MIN) {
+    if (ckd_sub(&difference, a, b) || difference == INT64_MIN) {
         difference = a > b ? INT64_MAX : -INT64_MAX;
     }
     time_watch *w = &script_of(L)->time_watch;
@@ -353,7 +354,7 @@ static int scale(lua_State *L, quantity q, int factor)
     int64_t integer = lua_tointegerx(L, factor, &is_integer);
     if (is_integer) {
         int64_t product;
-        bool over = __builtin_mul_overflow(q.value, integer, &product);
+        bool over = ckd_mul(&product, q.value, integer);
         return push_multiple(L, other, q, (double)integer, over ? INT64_MAX : product);
     }
     const double number = number_operand(L, factor);

@@ -336,8 +336,7 @@ static void check_test_as_in_c(lua_State *L, const fact *f)
         words = "returns a word, and in Lua, 0 is true, too; compare it with a number, and test "
                 "for an error with == nil";
     } else if (f->with == COMPARED_NIL && g_str_has_prefix(f->name, "try_") &&
-               !source_mentions(&s->text,
-                                "robust")) { /* then nil can mean that the mutex is broken */
+               !source_mentions(&s->text, "robust")) { /* a broken one gives nil */
         words = "returns false, not nil, if it would have to wait; test its result with `if` or "
                 "`if not` alone";
     } else if (f->with == COMPARED_NUMBER) {

@@ -208,7 +208,7 @@ static uint32_t next_channel(const scenario *out, uint32_t component)
     return component;
 }
 
-static G_GNUC_NORETURN void refuse(lua_State *L, const call_form *form, const char *module)
+[[noreturn]] static void refuse(lua_State *L, const call_form *form, const char *module)
 {
     if (form->call == DASIM_CLOSE) {
         fail_at(L, line_of_caller(L),

@@ -12,7 +12,7 @@ enum { OPERATION_UNITS = 50, MEMBERS_MAX = 128 };
 
 /* ---------------------------------------------------------------------------- arguments */
 
-G_GNUC_NORETURN static void fail_self(lua_State *L, const char *method)
+[[noreturn]] static void fail_self(lua_State *L, const char *method)
 {
     const script *s = script_of(L);
     const process_handle *h = handle_at(L, 1, HANDLE_PROCESS);
@@ -124,7 +124,7 @@ const char *did_you_mean_method(const char *name, char buffer[96])
 static const call_form *const calls[] = {pipe_methods, memory_methods, select_methods,
                                          socket_methods};
 
-G_GNUC_NORETURN static void fail_member(lua_State *L)
+[[noreturn]] static void fail_member(lua_State *L)
 {
     const char *names[MEMBERS_MAX + 1] = {"name", "node"};
     char found[128], hint[96];

@@ -220,8 +220,8 @@ static void check_lonely(lua_State *L, const char *method)
 }
 
 /* The process already holds the resource, and this does not fit the options. */
-G_GNUC_NORETURN static void fail_held(lua_State *L, const char *method, const held_resource *held,
-                                      bool to_write)
+[[noreturn]] static void fail_held(lua_State *L, const char *method, const held_resource *held,
+                                   bool to_write)
 {
     uint32_t resource = held->resource;
     if (held->times == held->expired) {
@@ -319,7 +319,7 @@ static int ask_try_lock(lua_State *L)
                     : lock(L, "p:try_lock", (lock_options){.tries = true});
 }
 
-G_GNUC_NORETURN static void fail_not_held(lua_State *L, const process_handle *h, uint32_t resource)
+[[noreturn]] static void fail_not_held(lua_State *L, const process_handle *h, uint32_t resource)
 {
     switch (h->last_resource == resource ? h->last_outcome : LOCK_NO_REASON) {
     case LOCK_TIMED_OUT:

@@ -34,7 +34,7 @@ static bool is_name_of_child(const script *s, const char *name)
     return false;
 }
 
-G_GNUC_NORETURN static void fail_receiver(lua_State *L, const location *p, const char *name)
+[[noreturn]] static void fail_receiver(lua_State *L, const location *p, const char *name)
 {
     enum { NAMES = 64 };
     const script *s = script_of(L);

@@ -74,7 +74,7 @@ static void add_names(const char *names[NAMES_MAX + 1], const char *const *more)
 }
 
 /* "clients use no operation "DECIED"; did you mean 'DECIDE'?" */
-G_GNUC_NORETURN static void fail_name(lua_State *L, const char *where, const char *const *names)
+[[noreturn]] static void fail_name(lua_State *L, const char *where, const char *const *names)
 {
     char hint[96] = "", found[128];
     if (lua_type(L, 2) == LUA_TSTRING) {
@@ -84,7 +84,7 @@ G_GNUC_NORETURN static void fail_name(lua_State *L, const char *where, const cha
 }
 
 /* The fields of records are declared one by one: `log` with { term = 0 } is log_term. */
-G_GNUC_NORETURN static void fail_field(lua_State *L, const char *where, const char *const *names)
+[[noreturn]] static void fail_field(lua_State *L, const char *where, const char *const *names)
 {
     const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
     size_t length = strlen(name);
@@ -101,8 +101,8 @@ G_GNUC_NORETURN static void fail_field(lua_State *L, const char *where, const ch
 }
 
 /* Otherwise a property would compare nil with nil, and hold. */
-G_GNUC_NORETURN static void refuse_field_of_others(lua_State *L, const dasim_message *declared,
-                                                   const char *name)
+[[noreturn]] static void refuse_field_of_others(lua_State *L, const dasim_message *declared,
+                                                const char *name)
 {
     name_set known = {0};
     char words[200];

@@ -275,7 +275,7 @@ static void suggest_in_service(lua_State *L, const char *service, const char *na
     g_strfreev(names);
 }
 
-G_GNUC_NORETURN static void fail_unknown(lua_State *L, const char *service, const char *name)
+[[noreturn]] static void fail_unknown(lua_State *L, const char *service, const char *name)
 {
     char hint[96], found[128];
     const GPtrArray *own = script_of(L)->algorithms;

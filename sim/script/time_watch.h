@@ -14,7 +14,6 @@
 #ifndef DASIM_SCRIPT_TIME_WATCH_H
 #define DASIM_SCRIPT_TIME_WATCH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A duration as a constant plus multiples of times. The next members are sums of their factors. */

@@ -5,7 +5,6 @@
 #ifndef DASIM_SCRIPT_UNITS_H
 #define DASIM_SCRIPT_UNITS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -49,8 +49,8 @@ static const char *number_for_unit(double value, char buffer[96])
 }
 
 /* Reports why the value is no quantity of dimension `d`. `max`: the largest one that is allowed. */
-G_GNUC_NORETURN static void fail_quantity(lua_State *L, int index, const location *p, dimension d,
-                                          int64_t max, units_error error, const char *unit)
+[[noreturn]] static void fail_quantity(lua_State *L, int index, const location *p, dimension d,
+                                       int64_t max, units_error error, const char *unit)
 {
     static const char *const usual[DIMENSIONS] = {"", "ms", "%", "B", "Mbit/s"};
     static const char *const kinds[DIMENSIONS] = {"", "a duration", "a ratio", "a size", "a rate"};

@@ -74,7 +74,7 @@ void handles_open(lua_State *L);
 int line_of_caller(lua_State *L);
 
 /* Raises "FILE:LINE: message" in one line of at most 1,000 bytes. */
-G_GNUC_NORETURN void fail_at(lua_State *L, int line, const char *format, ...) G_GNUC_PRINTF(3, 4);
+[[noreturn]] void fail_at(lua_State *L, int line, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
 /* "; did you mean 'x'?" or "". */
 const char *did_you_mean(const char *found, const char *const *names, char buffer[96]);
@@ -116,15 +116,15 @@ location argument_of(lua_State *L, const char *function, int number);
 const char *location_words(const location *p, char words[160]);
 
 /* "wrong number of arguments; write <example>". */
-G_GNUC_NORETURN void fail_count(lua_State *L, const char *example);
+[[noreturn]] void fail_count(lua_State *L, const char *example);
 
 /* An error if the scenario has no such node: "<where>: there is no node 7; the nodes are 0 to 4".
  * */
 void check_node(lua_State *L, int line, const char *where, uint32_t node);
 
 /* "<location> is <value>, but must be <text><hint>". */
-G_GNUC_NORETURN void fail_value(lua_State *L, int index, const location *p, const char *hint,
-                                const char *format, ...) G_GNUC_PRINTF(5, 6);
+[[noreturn]] void fail_value(lua_State *L, int index, const location *p, const char *hint,
+                             const char *format, ...) G_GNUC_PRINTF(5, 6);
 
 /* The table at `index`, an argument of `function`; an error if it is no table. `keys`: all allowed
  * keys, NULL-ended; `lists`: list entries are allowed, too. */

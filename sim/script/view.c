@@ -133,7 +133,7 @@ void leaf_push(lua_State *L, const shape *s, const unsigned char *bytes, uint32_
             push_nobody(L);
             break;
         }
-        /* fall through */
+        [[fallthrough]];
     default:
         lua_pushinteger(L, value);
     }
@@ -320,7 +320,7 @@ static int row_count(lua_State *L)
 }
 
 /* me.votes:add(m.from). An array in a message of a module in C is a row, too. */
-G_GNUC_NORETURN static void refuse_method_of_row(lua_State *L, const view *v)
+[[noreturn]] static void refuse_method_of_row(lua_State *L, const view *v)
 {
     char found[128];
     const shape *row = v->shape;

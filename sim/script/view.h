@@ -72,13 +72,13 @@ void list_check_length(lua_State *L, const shape *list, const unsigned char *byt
  * a duration, which can be 0, nobody, and a method that is not called. */
 bool is_no_condition(lua_State *L, int index);
 /* Fails because a function has returned the value on top of the stack instead of true or false. */
-G_GNUC_NORETURN void refuse_as_condition(lua_State *L, int line, const char *function);
+[[noreturn]] void refuse_as_condition(lua_State *L, int line, const char *function);
 
 /* Pushes a table with the number of each member by its name. */
 void names_push(lua_State *L, const shape *of);
 /* "the state has no field 'tiem'; did you mean 'time'?" `key`: index of the wrong name;
  * `more`: a name that is no member, but could have been meant; NULL: none. */
-G_GNUC_NORETURN void record_fail(lua_State *L, const shape *of, int key, const char *more);
+[[noreturn]] void record_fail(lua_State *L, const shape *of, int key, const char *more);
 
 /* The value at `index` as a list of nodes: a node, a table or list of nodes, a row of switches (the
  * nodes whose switch is on), all(). Pushes a userdata that contains them. */

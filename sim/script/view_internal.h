@@ -17,7 +17,7 @@ typedef struct view {
     uint32_t moves;    /* of this entry when the view was made */
     uint32_t version;  /* `moves` of the value when the view was made */
     unsigned char *own;
-    _Alignas(8) unsigned char bytes[];
+    alignas(8) unsigned char bytes[];
 } view;
 
 /* NULL if the value is no view. */
@@ -35,9 +35,9 @@ void view_push_copy(lua_State *L, const view *list, const unsigned char *bytes, 
 /* The name of a value, for messages. */
 const char *shape_words(const shape *s);
 /* "NAME is VALUE, but must be EXPECTED". */
-G_GNUC_NORETURN void value_refuse(lua_State *L, int index, const char *name, const char *hint,
-                                  const char *format, ...) G_GNUC_PRINTF(5, 6);
-G_GNUC_NORETURN void list_fail_full(lua_State *L, const char *name, const shape *s);
+[[noreturn]] void value_refuse(lua_State *L, int index, const char *name, const char *hint,
+                               const char *format, ...) G_GNUC_PRINTF(5, 6);
+[[noreturn]] void list_fail_full(lua_State *L, const char *name, const shape *s);
 /* The value at `index` for a leaf. */
 int64_t leaf_take(lua_State *L, int index, const char *name, const shape *s, uint32_t nodes);
 

@@ -12,8 +12,6 @@
 
 #include <glib.h>
 
-#include <stdbool.h>
-
 /* The text of the value; NULL: there is no such key, or no such table. */
 char *draft_value(const char *text, const char *path);
 /* The line of the key, from 1; 0: there is no such key, or no such table. */

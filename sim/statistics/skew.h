@@ -2,8 +2,6 @@
 #ifndef DASIM_STATISTICS_SKEW_H
 #define DASIM_STATISTICS_SKEW_H
 
-#include <stdbool.h>
-
 /* Hall's transformation of t: shift + t + 2 a t^2 + 4/3 a^2 t^3. For a plain mean, both numbers are
  * Willink's a. */
 typedef struct skew {

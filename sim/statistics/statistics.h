@@ -16,7 +16,6 @@
 #include "base/histogram.h"
 #include "statistics/wide.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

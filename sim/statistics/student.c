@@ -87,7 +87,7 @@ double student_quantile(double confidence, uint64_t degrees)
         double confidence, t;
         uint64_t degrees;
     } known_quantile;
-    static _Thread_local known_quantile known[KNOWN_QUANTILES];
+    static thread_local known_quantile known[KNOWN_QUANTILES];
     assert(confidence >= 0.5 && confidence <= 0.9999);
     degrees = limited(degrees);
     known_quantile *k = &known[degrees % KNOWN_QUANTILES];

@@ -6,7 +6,6 @@
 #ifndef DASIM_STATISTICS_WIDE_H
 #define DASIM_STATISTICS_WIDE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { WIDE_PARTS = 9 };

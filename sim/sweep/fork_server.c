@@ -55,7 +55,7 @@ static void end_with_parent(pid_t parent_pid)
 }
 
 /* Sanitizers report leaks, and coverage is written, only if exit() is called. */
-G_GNUC_NORETURN static void leave(void)
+[[noreturn]] static void leave(void)
 {
 #ifdef DASIM_INSTRUMENTED
     exit(0);
@@ -132,8 +132,8 @@ static bool plan(server *s)
 
 /* ------------------------------------------------------------------------------------ workers */
 
-G_GNUC_NORETURN static void become_worker(server *s, int socket, pid_t server_pid,
-                                          volatile uint32_t *marks)
+[[noreturn]] static void become_worker(server *s, int socket, pid_t server_pid,
+                                       volatile uint32_t *marks)
 {
     end_with_parent(server_pid);
     for (guint i = 0; i < s->children->len; i++) {
@@ -275,8 +275,7 @@ static void serve(server *s)
     collect_exited(s, 0);
 }
 
-G_GNUC_NORETURN static void become_server(const fork_server_config *config, int socket,
-                                          pid_t main_pid)
+[[noreturn]] static void become_server(const fork_server_config *config, int socket, pid_t main_pid)
 {
     server s = {.config = config, .socket = socket};
     struct sigaction wake = {.sa_handler = on_child_signal};

@@ -8,7 +8,6 @@
 #define DASIM_SWEEP_FRAMES_H
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef enum frame_kind {

@@ -4,6 +4,7 @@
 #include "script/units.h"
 
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <string.h>
 
 G_DEFINE_QUARK(dasim - grid - error, grid_error)
@@ -78,8 +79,7 @@ static bool check_commas(const char *option, const char *list, GError **error)
 /* Computes the next value. Returns false if it does not fit 64 bits. */
 static bool step(int64_t value, char sign, int64_t by, int64_t *next)
 {
-    return sign == '*' ? !__builtin_mul_overflow(value, by, next)
-                       : !__builtin_add_overflow(value, by, next);
+    return sign == '*' ? !ckd_mul(next, value, by) : !ckd_add(next, value, by);
 }
 
 /* Multiplies by 10^places. Returns false if the product does not fit 64 bits. */

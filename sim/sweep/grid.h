@@ -8,7 +8,6 @@
 #include "script/scenario.h"
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #define GRID_ERROR (grid_error_quark())

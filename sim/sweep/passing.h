@@ -2,7 +2,6 @@
 #ifndef DASIM_SWEEP_PASSING_H
 #define DASIM_SWEEP_PASSING_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* Makes two connected sockets: `own` is for this process, and the other one is sent with these

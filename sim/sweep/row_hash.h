@@ -12,7 +12,6 @@
 #include "base/digest.h"
 
 #include <sqlite3.h>
-#include <stdbool.h>
 
 enum { DIGEST_BYTES = 16 };
 

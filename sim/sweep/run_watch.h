@@ -9,7 +9,6 @@
 #define DASIM_SWEEP_RUN_WATCH_H
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

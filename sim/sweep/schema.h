@@ -5,7 +5,6 @@
 
 #include <glib.h>
 #include <sqlite3.h>
-#include <stdbool.h>
 
 enum {
     SCHEMA_APPLICATION = 0x64617369, /* "dasi"; the command `file` shows it */

@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include <stdbool.h>
-
 void append_padded(GString *out, uint64_t value, int width, char fill)
 {
     char digits[20], *end = digits + sizeof digits, *first = end;

@@ -4,7 +4,6 @@
 #define DASIM_TEXT_DIGITS_H
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Both append `before` first. */

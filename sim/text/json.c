@@ -3,6 +3,7 @@
 #include "text/order.h"
 
 #include <glib.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -285,8 +286,7 @@ bool json_is_null(const char *value)
 /* Returns false if the result has more than 64 bits. */
 static bool append_digit(uint64_t *number, int digit)
 {
-    return !__builtin_mul_overflow(*number, 10, number) &&
-           !__builtin_add_overflow(*number, digit, number);
+    return !ckd_mul(number, *number, 10) && !ckd_add(number, *number, digit);
 }
 
 /* A double would round large numbers, and fractions that are nearly whole. */

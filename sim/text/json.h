@@ -5,7 +5,6 @@
 #ifndef DASIM_TEXT_JSON_H
 #define DASIM_TEXT_JSON_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

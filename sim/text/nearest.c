@@ -2,7 +2,6 @@
  * (optimal string alignment). */
 #include "text/nearest.h"
 
-#include <stdbool.h>
 #include <string.h>
 #include <strings.h>
 

@@ -2,7 +2,6 @@
 #ifndef DASIM_TEXT_NEAREST_H
 #define DASIM_TEXT_NEAREST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The name that differs only in upper and lower case, or else the one with the

@@ -9,7 +9,6 @@
 
 #include "run/run.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The aim of a figure. */

@@ -7,7 +7,6 @@
 #define DASIM_TESTS_FUZZ_H
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct input {

@@ -10,7 +10,6 @@
 
 #include <ctype.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
@@ -45,7 +44,6 @@ typedef const void *gconstpointer;
 #define G_GUINT64_FORMAT "llu"
 #define G_GUINT32_FORMAT "u"
 #define G_GSIZE_FORMAT "zu"
-#define G_GNUC_NORETURN __attribute__((noreturn))
 #define G_GNUC_PRINTF(text, first) __attribute__((format(printf, text, first)))
 #define GPOINTER_TO_UINT(p) ((guint)(uintptr_t)(p))
 #define GPOINTER_TO_SIZE(p) ((gsize)(p))
@@ -90,7 +88,7 @@ static inline gpointer g_steal_pointer(gpointer pointer)
 }
 
 /* Ends the program and names the assertion. */
-void glib_assertion_failed(const char *file, int line, const char *text) G_GNUC_NORETURN;
+[[noreturn]] void glib_assertion_failed(const char *file, int line, const char *text);
 #define g_assert(condition)                                                                        \
     ((condition) ? (void)0 : glib_assertion_failed(__FILE__, __LINE__, #condition))
 #define g_assert_not_reached() glib_assertion_failed(__FILE__, __LINE__, "not reached")

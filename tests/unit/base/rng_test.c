@@ -1,7 +1,6 @@
 #include "base/rng.h"
 
 #include <criterion/criterion.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 /* A random draw is a function of these four numbers. */

@@ -5,7 +5,7 @@
 #include <errno.h>
 
 /* The error numbers of dasim are those of Linux. */
-#define IS_LINUX(name, number) _Static_assert(name == number, #name);
+#define IS_LINUX(name, number) static_assert(name == number, #name);
 DASIM_ERRORS(IS_LINUX)
 #endif
 

@@ -3,7 +3,6 @@
 #include "base/rng.h"
 
 #include <criterion/criterion.h>
-#include <stdbool.h>
 #include <string.h>
 
 enum { STATES_MAX = 9, EDGES_MAX = 64 };

@@ -26,7 +26,7 @@ bool plain_past_violates(const plain_past *p, const world *w, const property *of
     }
     for (uint32_t i = 0; i < p->count; i++) {
         const plain_event *e = &p->events[i];
-        _Alignas(uint64_t) unsigned char body[PAST_BODY_MAX]; /* as in a run */
+        alignas(uint64_t) unsigned char body[PAST_BODY_MAX]; /* as in a run */
         const record r = {.number = nodes + i + 1,
                           .at = i + 1,
                           .kind = (uint16_t)e->kind,

@@ -245,7 +245,7 @@ static void solve(uint64_t *m, int trees)
 static uint64_t mean_cost(const chain *c)
 {
     int width = c->trees + 1, next;
-    uint64_t *m = g_new0(uint64_t, (gsize)c->trees *width), sum = 0;
+    uint64_t *m = g_new0(uint64_t, width *(gsize)c->trees), sum = 0;
     for (int tree = 0; tree < c->trees;
          tree++) { /* the sum over the predecessors is n times the probability */
         m[tree * width + tree] = prime - (uint64_t)c->nodes;
