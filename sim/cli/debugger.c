@@ -27,7 +27,8 @@ typedef struct stop_place {
  * module was compiled without optimisation. So `next` goes to the first statement. But if the line
  * continues after the brace, `next` would run its statements, too. Then the script runs only the
  * first piece of code of that line, which stores the arguments. `info line` sets $_ to the start of
- * such a piece, if the file contains line numbers. */
+ * such a piece, if the file contains line numbers. In a running handler, the script goes up from
+ * the inlined functions of our headers. */
 static const char script[] =
     "set pagination off\n"
     "set print inferior-events off\n"
@@ -38,7 +39,13 @@ static const char script[] =
     "if !$_isvoid($_siginfo) && $_siginfo.si_signo == 5 && $_siginfo.si_code == -1\n"
     "  set $handler = (unsigned long *) $_siginfo._sifields._rt.si_sigval.sival_ptr\n"
     "  if $handler[0] && $handler[1]\n"
-    "    frame function *$handler[0]\n"
+    "    select-frame function *$handler[0]\n"
+    "    pipe frame | grep '/dasim[a-z_]*[.]h:[0-9]*$' >/dev/null\n"
+    "    while $_shell_exitcode == 0\n"
+    "      up-silently\n"
+    "      pipe frame | grep '/dasim[a-z_]*[.]h:[0-9]*$' >/dev/null\n"
+    "    end\n"
+    "    frame\n"
     "    echo This line has called dasim. To return to it, type `tbreak` and then `continue`.\\n\n"
     "  end\n"
     "  if $handler[0] && !$handler[1]\n"

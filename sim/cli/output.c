@@ -549,6 +549,17 @@ static void on_no_memory(void)
                 EXIT_INCONCLUSIVE);
 }
 
+/* GLib needs memory before main(), and aborts without it. This runs first if the program contains
+ * GLib. A successful malloc() reserves enough for both. */
+[[gnu::constructor(101)]] static void check_first_memory(void)
+{
+    void *volatile first = malloc(1); /* otherwise the compiler removes the call */
+    if (first == NULL) {
+        on_no_memory();
+    }
+    free(first);
+}
+
 /* The first time, the run ends as after an interrupt. If the process still runs when the timer
  * expires again, nothing else can end it. */
 static void on_no_time(int number)

@@ -5,8 +5,9 @@
  */
 #include <dasim.h>
 
-static void on_boot(dasim_node *self)
+static void on_boot(dasim_node *self, bool recovering)
 {
+    (void)recovering;
     if (self->id == 0) {
         dasim_arm(self, self->nodes % self->id, 0);
     }
