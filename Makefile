@@ -233,7 +233,7 @@ lint: ## check which folder includes which, layout and formatting
 	$(Q)tests/lint.sh
 
 format: ## apply .clang-format to every C file
-	$(Q)$$(.ci/tool.sh clang-format) -i $(shell find sim algorithms include tests -name '*.[ch]')
+	$(Q)$$(.ci/tool.sh clang-format) -i $(shell find sim algorithms include scenarios tests -name '*.[ch]')
 
 bench: all $(BENCH) $(BENCH_MODULES) $(BUILD_DIR)/dasim-unguarded ## measure the speed; PARTS="runs sweeps": only these
 	$(Q)$(BENCH) $(BUILD_DIR) $(BUILD_DIR)/bench.json $(PARTS)

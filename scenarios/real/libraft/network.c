@@ -50,19 +50,10 @@ typedef struct timeout_now {
 #define FIELDS(...)                                                                                \
     (const dasim_field[])                                                                          \
     {                                                                                              \
-        __VA_ARGS__,                                                                               \
-        {                                                                                          \
-            0                                                                                      \
-        }                                                                                          \
+        __VA_ARGS__, {0}                                                                           \
     }
-#define U64(structure, member)                                                                     \
-    {                                                                                              \
-#member, DASIM_U64, offsetof(structure, member)                                            \
-    }
-#define U32(structure, member)                                                                     \
-    {                                                                                              \
-#member, DASIM_U32, offsetof(structure, member)                                            \
-    }
+#define U64(structure, member) {#member, DASIM_U64, offsetof(structure, member)}
+#define U32(structure, member) {#member, DASIM_U32, offsetof(structure, member)}
 
 /* The index is the type of the library, minus 1. */
 const dasim_message messages[] = {
