@@ -119,6 +119,8 @@ look()
         test)
             need_library criterion libcriterion-dev
             need_command gcc gcc # any version, for modules of users
+            need_command pgrep procps
+            need_command sqlite3 sqlite3
             need_version clang
             ;;
         browser)
@@ -137,7 +139,6 @@ look()
             need_command python3 python3
             need_command node nodejs
             need_command go golang-go
-            need_command sqlite3 sqlite3
             need_command tshark tshark
             need_command xmllint libxml2-utils
             need_command pdftotext poppler-utils

@@ -17,5 +17,5 @@ if [ "${found:-0}" -ge "$version" ]; then
     echo "$1"
 else
     echo "$1-$version"
-    command -v "$1-$version" >/dev/null 2>&1
+    command -v "$1-$version" >/dev/null 2>&1 || exit 1 # after 127, make would drop the output
 fi

@@ -42,8 +42,14 @@ void __assert_fail(const char *condition, const char *file, unsigned line, const
     for (const char *c = file; *c; c++) {
         name = *c == '/' ? c + 1 : name;
     }
+    /* clang passes the whole declaration: "void *f(int)". */
+    const char *end = function + strcspn(function, "("), *start = end;
+    while (start > function && start[-1] != ' ' && start[-1] != '*') {
+        start--;
+    }
     char place[112]; /* it matters more than the end of a long condition */
-    const int used = snprintf(place, sizeof place, " in %.48s() (%.40s:%u)", function, name, line);
+    const int used = snprintf(place, sizeof place, " in %.*s() (%.40s:%u)",
+                              end - start < 48 ? (int)(end - start) : 48, start, name, line);
     const int room = (int)sizeof text - used - (int)sizeof "`...`";
     const bool is_cut = strlen(condition) > (size_t)room;
     snprintf(text, sizeof text, "`%.*s%s`%s", room, condition, is_cut ? "..." : "", place);
