@@ -96,7 +96,9 @@ HOST_CFLAGS = $(COMMON) -Isim -DDASIM_VERSION='"$(VERSION)"' \
     $(if $(filter sim/export/% tests/unit/export/% tests/fuzz/%,$<),$(ZSTD_CFLAGS)) \
     $(if $(filter sim/sweep/% sim/report/% tests/fuzz/%,$<),$(SQLITE_CFLAGS))
 # The macros of Criterion make much code that runs once: to optimise it takes longer than all tests.
-UNIT_CFLAGS = $(HOST_CFLAGS) $(if $(DEBUG),,-O0 -g1)
+# clang warns of their comparisons, and of lists of scenarios whose strings have several lines.
+UNIT_CFLAGS = $(HOST_CFLAGS) $(if $(DEBUG),,-O0 -g1) \
+    $(if $(findstring clang,$(CC)),-Wno-sign-compare -Wno-string-concatenation -Wno-format-zero-length)
 LUA := $(abspath $(BUILD_DIR))/liblua.a
 HOST_LIBS := $(LUA) $(GLIB_LIBS) $(SQLITE_LIBS) $(HASH_LIBS) $(ZSTD_LIBS) $(ZLIB_LIBS) -lm
 HOST_LDFLAGS := $(CFLAGS) $(INSTRUMENTS) $(LDFLAGS)

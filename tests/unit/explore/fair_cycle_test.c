@@ -247,8 +247,9 @@ static void draw_graph(small_graph *g, rng_key key)
         g->first[s] = count;
         g->waiting[s] = (uint16_t)rng_below(rng_draw(key, n++), 4);
         for (uint64_t left = rng_below(rng_draw(key, n++), edges_max + 1); left > 0; left--) {
-            g->edges[count++] = (graph_edge){1 + (uint32_t)rng_below(rng_draw(key, n++), states),
-                                             (uint32_t)rng_below(rng_draw(key, n++), actions)};
+            const uint32_t target = 1 + (uint32_t)rng_below(rng_draw(key, n++), states);
+            g->edges[count++] =
+                (graph_edge){target, (uint32_t)rng_below(rng_draw(key, n++), actions)};
         }
     }
     g->first[states + 1] = count;

@@ -61,10 +61,10 @@ Test (explain_mistakes, durations_that_are_compared_look_different) {
                  "workload = lock_clients { clients = { 1, 2 }, hold = '99s' }, faults = { "
                  "at(0, set_drift(1, '-0.08%')), at('3ms', cut(1, 0)) } }",
                  "lengthens a timeout of 60.00 s to 60.05 s", true);
-    cr_expect_str_eq(duration_format_beside(999600, 1000000).text, "0.9996 ms");
-    cr_expect_str_eq(duration_format_beside(1000, 1000).text, "1.00 us");
-    cr_expect_str_eq(duration_format_beside(INT64_MAX, INT64_MAX - 1).text,
-                     "9223372036.854775807 s");
+    cr_expect(strcmp(duration_format_beside(999600, 1000000).text, "0.9996 ms") == 0);
+    cr_expect(strcmp(duration_format_beside(1000, 1000).text, "1.00 us") == 0);
+    cr_expect(strcmp(duration_format_beside(INT64_MAX, INT64_MAX - 1).text,
+                     "9223372036.854775807 s") == 0);
 }
 
 Test (explain_mistakes, json_names_the_faults_that_did_not_happen) {
