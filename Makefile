@@ -9,7 +9,7 @@ DESTDIR   ?=
 export GCC   := $(shell .ci/tool.sh gcc)
 export CLANG := $(shell .ci/tool.sh clang)
 ifeq ($(origin CC),default)
-CC        := $(if $(shell command -v $(GCC)),$(GCC),$(CLANG))
+CC        := $(shell .ci/tool.sh cc)
 endif
 CFLAGS    ?= $(if $(DEBUG),-O0 -g3,-O2 -g)
 # The scenarios that `make demo` runs.
@@ -342,14 +342,15 @@ $(ARCHIVE): $(OBJECTS) $(BUILD_DIR)/sources
 	$(call say,AR,$@)
 	$(Q)rm -f $@ && ar rcsD $@ $(OBJECTS)
 
-# The HTML page that shows a run, built into the program.
+# The HTML page that shows a run, built into the program. ccache does not see a change of an embedded
+# file, so the source has its checksum.
 $(BUILD_DIR)/html_page.c: $(VIEWER)
 	$(call say,PAGE,$@)
 	@mkdir -p $(@D)
 	$(Q)plots/viewer/join.sh >$(BUILD_DIR)/page.html
 	$(Q){ echo '#include <stddef.h>'; echo 'extern const unsigned char html_page[];'; \
 	    echo 'extern const size_t html_page_size;'; echo 'const unsigned char html_page[] = {'; \
-	    echo '#embed "page.html"'; echo '};'; \
+	    echo "#embed \"page.html\" // $$(cksum <$(BUILD_DIR)/page.html)"; echo '};'; \
 	    echo 'const size_t html_page_size = sizeof html_page;'; } >$@
 
 # Files that are built into the program: scripts for `dasim plot`, examples for `dasim new`.
@@ -358,8 +359,8 @@ $(BUILD_DIR)/built_in_files.c: $(BUILT_IN)
 	$(call say,PAGE,$@)
 	@mkdir -p $(@D)
 	$(Q){ echo '#include "cli/built_in.h"'; echo 'const built_in_file built_in_files[] = {'; \
-	    for f in $^; do printf '    {"%s", (const char[]){\n#embed <%s> suffix(,)\n    0}},\n' "$${f##*/}" $$f; \
-	    done; echo '    {}};'; } >$@
+	    for f in $^; do printf '    {"%s", (const char[]){\n#embed <%s> suffix(,) // %s\n    0}},\n' \
+	    "$${f##*/}" $$f "$$(cksum <$$f)"; done; echo '    {}};'; } >$@
 
 $(BUILD_DIR)/obj/built_in_files.o: $(BUILD_DIR)/built_in_files.c $(STAMP)
 	$(call say,CC,$<)

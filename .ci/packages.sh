@@ -12,7 +12,7 @@
 set -u
 tool=$(dirname "$0")/tool.sh
 CLANG=$("$tool" clang)
-[ -n "${CC:-}" ] || CC=$("$tool" gcc) || CC=$CLANG
+CC=${CC:-$("$tool" cc)}
 mode=$1
 shift
 
@@ -43,12 +43,15 @@ need_version() # name for tool.sh
     esac
 }
 
-# CC may contain arguments or a version, so only common compilers are mapped to their package.
+# CC may contain arguments or a version, and only a clang with its version has a package.
 need_compiler()
 {
     set -- $CC
     if ! command -v "$1" >/dev/null 2>&1; then
-        [ "$1" = cc ] && want "no command cc" gcc || want "no command $1" "$1"
+        case $1 in
+        clang-*) want "no command $1" "$1" ;;
+        *) want "no command $1" ;;
+        esac
     elif ! printf '#ifndef __has_embed\n#error\n#endif\n' | "$@" -std=gnu23 -E - >/dev/null 2>&1; then
         want "$1 does not know C23; set CC to GCC 16 or Clang 22, or later"
     fi

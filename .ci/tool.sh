@@ -1,11 +1,12 @@
 #!/bin/sh
 # The versions that dasim needs, and the commands that have them.
 #
-#   tool.sh NAME    NAME: gcc, clang, clang-format or node
+#   tool.sh NAME    NAME: gcc, clang, clang-format or node; cc: gcc if it is there, else clang
 #
 # Prints NAME if this command is new enough, and otherwise the name with its version, such as
 # clang-22. The status is 1 if that command is missing, too.
 case $1 in
+cc) "$0" gcc >/dev/null && exec "$0" gcc || exec "$0" clang ;;
 gcc) version=16 ;;
 clang | clang-format) version=22 ;;
 node) version=26 ;;
