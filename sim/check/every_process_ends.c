@@ -94,18 +94,33 @@ static guint mark_servers_behind_busy_holders(process_graph *g)
     return count;
 }
 
-/* Timeouts do not end a cycle if each server only tries again. */
-static guint mark_servers_in_old_cycles(process_graph *g)
+/* Returns the number of servers in a cycle of resources that was closed before this time. */
+static guint mark_servers_in_cycles(process_graph *g, int64_t before)
 {
     guint count = 0;
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
         p->is_stuck = p->body.serves &&
                       wait_graph_client_holds(g->locks, p->node, p->body.process) &&
-                      wait_graph_has_old_cycle(g->locks, p->node, g->reported_at / 2);
+                      wait_graph_has_old_cycle(g->locks, p->node, before);
         count += p->is_stuck;
     }
     return count;
+}
+
+/* Timeouts do not end a cycle if each server only tries again. A new cycle can be broken later,
+ * but a run that was too short has not shown that. Returns the doubt; NULL: there is none. */
+static const char *mark_cycle_of_servers(process_graph *g, bool is_short)
+{
+    if (mark_servers_in_cycles(g, g->reported_at / 2) > 0) {
+        return "; for most of the run, each of them has held a resource that another one has "
+               "requested";
+    }
+    if (is_short && mark_servers_in_cycles(g, INT64_MAX) > 0) {
+        return "; each of them holds a resource that another one has requested, and the run ended "
+               "too early to decide";
+    }
+    return NULL;
 }
 
 /* Returns the number of servers that no request can reach, if only servers are left. Needs a
@@ -128,7 +143,7 @@ static guint mark_unreachable_servers(process_graph *g)
 
 /* No process is certain to be stuck. Marks those that may be, and returns the reason for the doubt.
  * NULL: there are none. */
-static const char *mark_doubtful(process_graph *g)
+static const char *mark_doubtful(process_graph *g, bool is_short)
 {
     g->only_users = true;
     process_graph_reduce(g, false);
@@ -167,9 +182,7 @@ static const char *mark_doubtful(process_graph *g)
     }
     g->keeps_trying = true;
     if (mark_stuck_servers(g) == 0) {
-        return mark_servers_in_old_cycles(g) > 0 ? "; for most of the run, each of them has held a "
-                                                   "resource that another one has requested"
-                                                 : NULL;
+        return mark_cycle_of_servers(g, is_short);
     }
     if (next_stuck(g)->tries_free_resource) {
         return "; for most of the run, no process has held it, and its node has not received it";
@@ -583,7 +596,7 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
     const bool kills_help = kills_can_help(g);
     guint stuck = find_stuck(g);
     const bool awaits_kill = stuck > 0 && kills_help;
-    const char *doubt = stuck == 0 ? mark_doubtful(g) : NULL;
+    const char *doubt = stuck == 0 ? mark_doubtful(g, end.is_short) : NULL;
     if (awaits_kill) {
         stuck = 0;
         doubt = "; but a process that still goes on can call p:kill";

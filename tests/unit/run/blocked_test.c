@@ -315,7 +315,7 @@ Test (blocked, what_can_still_come_is_awaited) {
 
 /* Without processes that are up, none can continue either; the run must not advance by 1 ns each
  * time. The timeout only ends a test that hangs. */
-Test (blocked, a_run_waits_for_the_recovery_of_its_only_process, .timeout = 60) {
+Test (blocked, a_run_waits_for_the_recovery_of_its_only_process) {
     expect_complete("return scenario { nodes = 2, run = mutex.coordinator {}, duration = '2s', "
                     "processes = { process(1, { on_recover = true }, function(p) p:sleep('50ms') "
                     "end) }, faults = { at('10ms', crash(1, { lasts = '300ms' })) } }",

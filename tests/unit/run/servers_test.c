@@ -905,6 +905,16 @@ Test (servers, a_holder_that_the_end_of_the_workload_stops_has_not_kept_its_lock
     outcome_clear(&o);
 }
 
+Test (servers, a_short_settle_does_not_hide_a_cycle_of_resources) {
+    outcome o = perform("local function work(a, b) return function(p) p:serve() p:lock(a) "
+                        "p:sleep('10ms') p:lock(b) end end return scenario { nodes = 3, resources "
+                        "= 2, duration = '12ms', settle = '1ms', run = mutex.coordinator {}, "
+                        "processes = { process(1, work(0, 1)), process(2, work(1, 0)) } }",
+                        1, NULL);
+    expect_finding(&o, "work", VERDICT_INCONCLUSIVE, "the run ended too early to decide");
+    outcome_clear(&o);
+}
+
 #define LISTENS(domain, address)                                                                   \
     "local l = p:socket('" domain "', 'stream') p:bind(l, " address ") p:listen(l, 8) "
 #define CONNECTS(domain, address)                                                                  \
