@@ -317,6 +317,14 @@ catalogue *arguments_catalogue(const arguments *a)
     return c;
 }
 
+catalogue *arguments_catalogue_for_runs(const arguments *a)
+{
+    catalogue *c = arguments_catalogue(a);
+    catalogue_try_all(c);
+    confine_forbid_processes();
+    return c;
+}
+
 static bool reads_all(const scenario *s)
 {
     bool fine = true;

@@ -93,6 +93,9 @@ bool arguments_seed(const arguments *a, uint64_t *seed);
 /* Folders of --plugin-path, then of DASIM_PLUGIN_PATH; free with g_strfreev(). */
 char **arguments_path(const arguments *a);
 catalogue *arguments_catalogue(const arguments *a); /* the modules in these folders */
+/* The same for a command that runs them while it can still load others. It tries them all now, so
+ * that this process, and with it any module, can no longer start a process. */
+catalogue *arguments_catalogue_for_runs(const arguments *a);
 
 /* The algorithm `name` runs. Warns, once for each name, if the user probably means other code: a
  * source that is newer than the module, or a file with the name of a built-in module, in the path

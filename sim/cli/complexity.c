@@ -155,7 +155,7 @@ static bool measure(task *t, catalogue *modules, const char *name)
 static void measure_all(task *t)
 {
     const GPtrArray *words = t->arguments->words;
-    catalogue *modules = arguments_catalogue(t->arguments);
+    catalogue *modules = arguments_catalogue_for_runs(t->arguments);
     char **names = words->len > 0 ? NULL : catalogue_names(modules);
     t->is_short = names != NULL;
     bool goes_on = true;

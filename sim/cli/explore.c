@@ -331,7 +331,7 @@ static int explore_as_asked(const arguments *a)
     if (x.time > 0) {
         module_watch_limit(x.time);
     }
-    catalogue *modules = arguments_catalogue(a);
+    catalogue *modules = arguments_catalogue_for_runs(a);
     int status =
         arguments_value(a, "for") ? explore_border(&x, a, modules) : explore_file(&x, a, modules);
     catalogue_free(modules);

@@ -172,17 +172,17 @@ static bool can_be_lesson(const char *file, const scenario *s)
 }
 
 /* Returns false after an error. `lessons`: adds the scenario to this list, and runs only the first
- * one. */
-static bool run_file(const char *file, const arguments *a, GString *lessons, collection *c,
-                     int *status)
+ * one. The first call creates `modules`. */
+static bool run_file(const char *file, const arguments *a, catalogue **modules, GString *lessons,
+                     collection *c, int *status)
 {
     uint64_t seed;
     *status = EXIT_USAGE;
     if (!arguments_seed(a, &seed)) {
         return false;
     }
-    catalogue *modules = arguments_catalogue(a);
-    scenario *s = cli_load_for_run(file, a, modules, &seed, status);
+    *modules = *modules ? *modules : arguments_catalogue_for_runs(a);
+    scenario *s = cli_load_for_run(file, a, *modules, &seed, status);
     if (s && lessons && !can_be_lesson(file, s)) {
         *status = EXIT_USAGE;
     } else if (s) {
@@ -201,7 +201,6 @@ static bool run_file(const char *file, const arguments *a, GString *lessons, col
         }
     }
     scenario_free(s);
-    catalogue_free(modules);
     return *status == EXIT_AS_EXPECTED;
 }
 
@@ -253,6 +252,7 @@ int cli_page(const arguments *a, const window *seen, int64_t limit, const char *
         return EXIT_USAGE;
     }
     html_run *runs[2] = {NULL, NULL};
+    catalogue *modules = NULL; /* traces need none */
     GString *lessons = arguments_value(a, "lessons") ? g_string_new(NULL) : NULL;
     int status = EXIT_AS_EXPECTED;
     size_t count = 0;
@@ -264,7 +264,7 @@ int cli_page(const arguments *a, const window *seen, int64_t limit, const char *
                         .without_state = arguments_value(a, "no-state") != NULL,
                         .limit = (uint64_t)limit,
                         .memory = &(memory_watch){0}};
-        *written = cli_runs_as_scenario(file) ? run_file(file, a, lessons, &c, &result)
+        *written = cli_runs_as_scenario(file) ? run_file(file, a, &modules, lessons, &c, &result)
                                               : read_trace(file, &c, &result);
         if (c.has_error) {
             result = EXIT_USAGE;
@@ -284,6 +284,7 @@ int cli_page(const arguments *a, const window *seen, int64_t limit, const char *
     }
     html_run_free(runs[0]);
     html_run_free(runs[1]);
+    catalogue_free(modules);
     if (lessons) {
         g_string_free(lessons, TRUE);
     }

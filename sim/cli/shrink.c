@@ -193,7 +193,7 @@ static int shrink_file(const arguments *a, uint64_t seed, uint64_t runs)
     int status = EXIT_USAGE;
     const char *file = a->words->pdata[0], *out = arguments_value(a, "out");
     const char *violated = arguments_value(a, "property");
-    catalogue *modules = arguments_catalogue(a);
+    catalogue *modules = arguments_catalogue_for_runs(a);
     scenario *s = cli_load_for_run(file, a, modules, &seed, &status);
     char *name = out ? g_strdup(out) : default_name(a, seed);
     if (s) {

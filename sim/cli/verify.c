@@ -156,7 +156,7 @@ static int verify(loading *l, bool one_of_many)
 
 static int verify_all(const arguments *a, uint64_t seed)
 {
-    catalogue *modules = arguments_catalogue(a);
+    catalogue *modules = arguments_catalogue_for_runs(a);
     int worst = EXIT_AS_EXPECTED;
     for (guint i = 0; i < a->words->len; i++) {
         loading l = {a->words->pdata[i], a, modules, seed, EXIT_USAGE};

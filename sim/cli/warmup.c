@@ -153,7 +153,7 @@ static bool run_all(const arguments *a, const grid *g, warm_up *w, int *status)
 {
     bool fine = true;
     uint64_t finished = 0;
-    catalogue *modules = arguments_catalogue(a);
+    catalogue *modules = arguments_catalogue_for_runs(a);
     for (uint64_t i = 0; fine && i < g->seed_count; i++) {
         GError *error = NULL;
         scenario *s = cli_load(a->words->pdata[0], a, modules, grid_seed(g, i), status);

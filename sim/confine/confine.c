@@ -159,6 +159,13 @@ const char *confine_process(const confinement *needs)
                                             : "seccomp and no Landlock";
 }
 
+void confine_forbid_processes(void)
+{
+    if (begin()) {
+        forbid_new_processes();
+    }
+}
+
 bool confine_is_script(const char *program)
 {
     char start[2] = "";

@@ -29,6 +29,10 @@ typedef struct confinement {
  * nothing if the environment has DASIM_CONFINE=off, for debuggers and the like. */
 const char *confine_process(const confinement *needs);
 
+/* A confined process that loads modules can start the child that tries them. This takes that away,
+ * before any code of a module runs. Threads stay possible. */
+void confine_forbid_processes(void);
+
 /* Before this process becomes another program, which needs files and system calls that dasim cannot
  * list: it will read any file, but create, change or remove none, and start only `program`, a path,
  * and no other. `program` may be a script: then it can start others. */

@@ -392,6 +392,15 @@ static void build(filter *f, const caller_list *callers, unsigned needs)
     add_return(f, SECCOMP_RET_ERRNO | ENOSYS);
 }
 
+static bool install(filter *f)
+{
+    const struct sock_fprog program = {f->length, f->code};
+    /* Without this flag, older kernels slow the whole process down, against attacks that read its
+     * memory; but there are no secrets in it. */
+    return syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW,
+                   &program) == 0;
+}
+
 bool limit_system_calls(const confinement *needs)
 {
     filter f;
@@ -400,13 +409,35 @@ bool limit_system_calls(const confinement *needs)
     build(&f, &callers,
           (needs->readable ? READS : 0) | (needs->writable ? WRITES : 0) |
               (needs->has_workers ? HAS_WORKERS : 0));
-    const struct sock_fprog program = {f.length, f.code};
-    /* Without this flag, older kernels slow the whole process down, against attacks that read its
-     * memory; but there are no secrets in it. */
-    return syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW,
-                   &program) == 0;
+    return install(&f);
+}
+
+static void add_refusal(filter *f, int call)
+{
+    add_jump(f, BPF_JEQ, (uint32_t)call, 0, 1);
+    add_return(f, SECCOMP_RET_ERRNO | ENOSYS);
+}
+
+/* A call must pass all filters of the process. The first one already refuses other architectures,
+ * vfork() and clone3(). */
+void forbid_new_processes(void)
+{
+    filter f;
+    f.length = 0;
+    add_load(&f, offsetof(struct seccomp_data, nr));
+    add_rule(&f, &(rule){SYS_clone, .condition = A_BIT_OF, .argument = 0, .low = CLONE_THREAD});
+    add_refusal(&f, SYS_clone);
+#ifdef SYS_fork
+    add_refusal(&f, SYS_fork);
+#endif
+    add_return(&f, SECCOMP_RET_ALLOW);
+    install(&f);
 }
 #else
+void forbid_new_processes(void)
+{
+}
+
 bool limit_system_calls(const confinement *needs)
 {
     (void)needs;

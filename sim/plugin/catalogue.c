@@ -13,7 +13,8 @@
 
 typedef struct entry {
     char *name, *file;
-    const dasim_algorithm *algorithm; /* NULL: the module has passed the trial, but is not loaded */
+    const dasim_algorithm *algorithm; /* NULL: the module has had its trial, but is not loaded */
+    GError *refusal;                  /* of that trial; NULL: it has passed */
 } entry;
 
 struct catalogue {
@@ -30,6 +31,7 @@ static void entry_free(gpointer data)
     entry *e = data;
     g_free(e->name);
     g_free(e->file);
+    g_clear_error(&e->refusal);
     g_free(e);
 }
 
@@ -201,12 +203,21 @@ static entry *add_known(catalogue *c, const char *name, const char *file)
     return e;
 }
 
+static const dasim_algorithm *load_known(entry *e, GError **error)
+{
+    if (e->refusal) {
+        g_propagate_error(error, g_error_copy(e->refusal));
+    } else if (e->algorithm == NULL && plugin_check_file(e->file, error)) { /* it can be new */
+        e->algorithm = plugin_load_tried(e->file, error);
+    }
+    return e->algorithm;
+}
+
 const dasim_algorithm *catalogue_load(catalogue *c, const char *name, GError **error)
 {
     entry *e = find_known(c, name);
     if (e) {
-        e->algorithm = e->algorithm ? e->algorithm : plugin_load_tried(e->file, error);
-        return e->algorithm;
+        return load_known(e, error);
     }
     char *file = vet_is_name(name) ? find(c, name) : NULL;
     const dasim_algorithm *algorithm = NULL;
@@ -252,11 +263,15 @@ void catalogue_try_all(catalogue *c)
     }
     /* A module that is refused ends the child process: another child tries the rest. */
     for (size_t first = 0; first < count;) {
-        size_t passed = trial_run(&cases[first], count - first, NULL);
-        for (size_t i = first; i < first + passed; i++) {
-            add_known(c, cases[i].name, cases[i].file);
+        GError *refusal = NULL;
+        size_t end = first + trial_run(&cases[first], count - first, &refusal);
+        for (; first < end; first++) {
+            add_known(c, cases[first].name, cases[first].file);
         }
-        first += passed + 1;
+        if (refusal) {
+            add_known(c, cases[first].name, cases[first].file)->refusal = refusal;
+            first++;
+        }
     }
     for (size_t i = 0; i < count; i++) {
         g_free((char *)(uintptr_t)cases[i].file);

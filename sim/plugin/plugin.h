@@ -37,7 +37,8 @@ const dasim_algorithm *catalogue_load(catalogue *c, const char *name, GError **e
 const dasim_algorithm *catalogue_outline(catalogue *c, const char *name, GError **error);
 
 /* Checks all modules in one child process. Call it before catalogue_load() if many modules are to
- * be loaded: a child process for each of them takes longer. */
+ * be loaded: a child process for each of them takes longer. Afterwards, catalogue_load() starts no
+ * process, except for a file that is new. */
 void catalogue_try_all(catalogue *c);
 
 /* Returns true if there is a module with this name. Does not load it. */

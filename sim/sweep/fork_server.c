@@ -152,6 +152,7 @@ static bool plan(server *s)
     }
     confine_memory(s->config->limits.memory, NULL);
     confine_process(&(confinement){.readable = (const char *const *)s->folders});
+    confine_forbid_processes();
     worker_run(&s->loader, socket, &s->config->limits, marks);
     leave();
 }
@@ -291,6 +292,7 @@ static void serve(server *s)
     sigaddset(&block, SIGCHLD);
     loader_init(&s.loader, config->file, config->grid, config->path);
     if (plan(&s)) {
+        catalogue_try_all(s.loader.modules); /* a seed can choose any; workers cannot try them */
         sigemptyset(&wake.sa_mask);
         sigaction(SIGCHLD, &wake, NULL);
         sigprocmask(SIG_BLOCK, &block, &s.signal_mask);

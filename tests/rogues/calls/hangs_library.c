@@ -1,6 +1,7 @@
 /* For LD_PRELOAD: does what a module could do if it found the functions of the C library. It blocks
  * all signals, and then sleeps if HOW is "sleep", or else computes for ever. If HOW is "read", it
- * blocks no signal, and reads from a pipe that stays empty. */
+ * blocks no signal, and reads from a pipe that stays empty. If HOW is "fork", it tries to start a
+ * process: it crashes if that works, and returns otherwise. */
 #include "hangs.h"
 
 #include <signal.h>
@@ -30,6 +31,17 @@ static void wait_for_byte(void)
     }
 }
 
+static void start_process(void)
+{
+    pid_t child = fork();
+    if (child == 0) {
+        _exit(0);
+    }
+    if (child > 0) {
+        __builtin_trap();
+    }
+}
+
 __attribute__((constructor)) static void offer(void)
 {
     sleeps = strcmp(getenv("HOW"), "sleep") == 0;
@@ -37,4 +49,7 @@ __attribute__((constructor)) static void offer(void)
          MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
     *HANG_FUNCTION =
         strcmp(getenv("HOW"), "read") == 0 && pipe(empty_pipe) == 0 ? wait_for_byte : hang;
+    if (strcmp(getenv("HOW"), "fork") == 0) {
+        *HANG_FUNCTION = start_process;
+    }
 }
