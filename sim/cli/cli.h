@@ -199,6 +199,8 @@ void cli_confine_reading(const arguments *a, unsigned access, const char *folder
 /* When this process exceeds its limit of memory, it ends with EXIT_INCONCLUSIVE and a message. When
  * it exceeds its processor time, that sets cli_signal. */
 void cli_limit(const run_limits *limits);
+/* A failed allocation then ends the process with a message, not with a signal. */
+void cli_explain_no_memory(void);
 /* Takes away what the process no longer needs; {0} if all its files are open. */
 void cli_confine(const confinement *needs);
 

@@ -478,6 +478,7 @@ bool cli_begin(void)
     pipes_begin();
     restore_signals();
     signal(SIGXFSZ, SIG_IGN); /* then write() returns an error if a file is too large */
+    cli_explain_no_memory();
     if (getrlimit(RLIMIT_AS, &memory) == 0 && getrlimit(RLIMIT_DATA, &data) == 0 &&
         MIN(memory.rlim_cur, data.rlim_cur) != RLIM_INFINITY) {
         cli_limit(&(run_limits){.memory = memory.rlim_cur}); /* to say why the process ends */

@@ -585,11 +585,16 @@ static void on_glib_message(const char *domain, GLogLevelFlags level, const char
     }
 }
 
-void cli_limit(const run_limits *limits)
+void cli_explain_no_memory(void)
 {
     g_log_set_default_handler(on_glib_message, NULL);
+    confine_on_no_memory(on_no_memory);
+}
+
+void cli_limit(const run_limits *limits)
+{
     g_log(NULL, G_LOG_LEVEL_DEBUG, "%s", ""); /* GLib needs memory for its first message */
-    confine_memory(limits->memory, on_no_memory);
+    confine_memory(limits->memory);
     signal(SIGPROF, on_no_time);
     confine_time(limits->cpu_ms);
 }

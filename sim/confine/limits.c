@@ -1,8 +1,10 @@
-/* SIGPROF ends a process that exceeds its time limit. A process that aborts while it uses more than
- * a third of its memory is assumed to have exceeded the memory limit: blocks grow by doubling, and
- * the old block exists until its content is copied. */
+/* SIGPROF ends a process that exceeds its time limit. A process that aborts has exceeded the memory
+ * limit if its last error is ENOMEM. Libraries can hide this error, so the same is assumed if the
+ * process uses more than a third of its memory: blocks grow by doubling, and the old block exists
+ * until its content is copied. */
 #include "confine/confine.h"
 
+#include <errno.h>
 #include <signal.h>
 #include <stddef.h>
 #include <sys/mman.h>
@@ -29,6 +31,9 @@ void confine_end_without_memory(void)
 /* Everywhere in dasim, a failed allocation aborts the process. */
 void confine_end_if_exhausted(void)
 {
+    if (errno == ENOMEM) {
+        confine_end_without_memory();
+    }
     size_t size = (size_t)(memory_limit / 3 * 2);
     void *probe =
         mmap(NULL, size > 0 ? size : 1, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
@@ -44,9 +49,14 @@ static void on_abort(int number)
     raise(number);
 }
 
-void confine_memory(uint64_t bytes, void (*on_exceeded)(void))
+void confine_on_no_memory(void (*on_exceeded)(void))
 {
     on_no_memory = on_exceeded;
+    signal(SIGABRT, on_abort);
+}
+
+void confine_memory(uint64_t bytes)
+{
     struct rlimit none = {0, 0};
     setrlimit(RLIMIT_CORE, &none);
 #ifndef DASIM_INSTRUMENTED /* a sanitizer reserves terabytes */
@@ -65,7 +75,6 @@ void confine_memory(uint64_t bytes, void (*on_exceeded)(void))
 #else
     (void)bytes;
 #endif
-    signal(SIGABRT, on_abort);
     signal(SIGTRAP, on_abort); /* GLib */
 }
 
@@ -83,12 +92,14 @@ bool confine_memory_is_limited(void)
 
 bool confine_memory_has_room(uint64_t bytes)
 {
+    const int error = errno; /* a failed probe must not explain a later abort() */
     size_t rest = (size_t)bytes;
     /* RLIMIT_DATA counts only memory that can be written */
     void *probe = mmap(NULL, rest, PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     if (probe != MAP_FAILED) {
         munmap(probe, rest);
     }
+    errno = error;
     return probe != MAP_FAILED;
 }
 

@@ -11,9 +11,11 @@ typedef struct run_limits {
 
 enum { CONFINE_NO_MEMORY = 77 }; /* exit status of a process that needed more memory */
 
-/* Limits the memory. Cannot be undone. A process that needs more calls on_exceeded(), a signal
- * handler, if it is not NULL, and exits with CONFINE_NO_MEMORY. */
-void confine_memory(uint64_t bytes, void (*on_exceeded)(void));
+/* Limits the memory; 0: no limit. Cannot be undone. */
+void confine_memory(uint64_t bytes);
+/* From now on, a process that needs more memory than the limit or the machine allows calls
+ * on_exceeded(), a signal handler, if it is not NULL, and exits with CONFINE_NO_MEMORY. */
+void confine_on_no_memory(void (*on_exceeded)(void));
 /* Ends the process in this way. Any thread can call it. */
 [[noreturn]] void confine_end_without_memory(void);
 /* For a handler of SIGABRT: does so if a failed allocation is the likely reason of the signal. */

@@ -10,6 +10,7 @@
 #include <glib.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 
 #ifdef __SSE2__
 #include <emmintrin.h>
@@ -33,6 +34,7 @@ struct word_watch {
     group *groups, *groups_end;
     size_t stride;    /* words of all groups */
     uint32_t *copies; /* `stride` words for each node */
+    size_t size;      /* of `copies`, in bytes */
     uint32_t node;    /* whose handler may be running; NOBODY: none */
     uint64_t record;  /* that it handles */
     changed_words found;
@@ -106,9 +108,12 @@ word_watch *word_watch_new(const world *w)
     word_watch *watch = g_new0(word_watch, 1);
     watch->blocks = word_blocks_of(config);
     make_groups(watch, config);
-    /* With calloc(), pages that are never written need no memory; g_malloc0() may write them. */
-    watch->copies = calloc(config->nodes, MAX(watch->stride, 1) * WORD_BYTES);
-    if (watch->copies == NULL) {
+    /* As with the states themselves, pages that are never written need no memory. calloc() would
+     * refuse a block that is larger than the memory of the machine. */
+    watch->size = (size_t)config->nodes * MAX(watch->stride, 1) * WORD_BYTES;
+    watch->copies = mmap(NULL, watch->size, PROT_READ | PROT_WRITE,
+                         MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+    if (watch->copies == MAP_FAILED) {
         abort(); /* without a text: the handler of the signal names the limit of memory */
     }
     make_room(watch, 0);
@@ -119,7 +124,7 @@ word_watch *word_watch_new(const world *w)
 void word_watch_free(word_watch *watch)
 {
     if (watch) {
-        free(watch->copies);
+        munmap(watch->copies, watch->size);
         g_free(watch->groups);
         g_free(watch->found.all);
         g_free(watch);

@@ -150,7 +150,8 @@ static bool plan(server *s)
     if (external_launcher >= 0 && !pass_new_socket(external_launcher, "", 1, &external_launcher)) {
         external_launcher = -1;
     }
-    confine_memory(s->config->limits.memory, NULL);
+    confine_on_no_memory(NULL);
+    confine_memory(s->config->limits.memory);
     confine_process(&(confinement){.readable = (const char *const *)s->folders});
     confine_forbid_processes();
     worker_run(&s->loader, socket, &s->config->limits, marks);
