@@ -94,6 +94,14 @@ static const export_verdict *recorded(const checking *c, const char *name)
     return NULL;
 }
 
+/* A violation at another time is another one, which the live run has not had. */
+static bool contradicts(const finding *now, const export_verdict *then)
+{
+    return now->verdict != VERDICT_INCONCLUSIVE &&
+           (now->verdict != then->verdict ||
+            (now->verdict == VERDICT_VIOLATED && now->at != then->at));
+}
+
 /* A property of the scenario cannot decide more than in the live run: a trace does not show that a
  * function has failed, or that the run was halted. And processes and functions for on() or call()
  * do not run here. If the property reads their variables, its verdict says nothing. */
@@ -113,10 +121,13 @@ static void withdraw_contradictions(checking *c)
             finding_clear(&v->finding);
             v->finding =
                 (finding){VERDICT_INCONCLUSIVE, then->record, then->at, g_strdup(then->reason)};
-        } else if (v->finding.verdict != then->verdict &&
-                   v->finding.verdict != VERDICT_INCONCLUSIVE) {
+        } else if (contradicts(&v->finding, then)) {
             finding_clear(&v->finding);
             v->finding = (finding){.verdict = VERDICT_INCONCLUSIVE, .reason = g_strdup(differs)};
+        } else if (v->finding.verdict == VERDICT_VIOLATED) { /* a variable can be in the words */
+            g_free(v->finding.reason);
+            v->finding.reason = g_strdup(then->reason);
+            v->finding.record = then->record;
         }
         v->as_expected = verdict_is_expected(v->finding.verdict, v->expected);
     }
