@@ -56,7 +56,7 @@ function addFailedAssertion(run) {
 }
 
 /* "at 2.00 ms", if the violation is that of a property of the scenario at one moment. */
-const momentOfState = ({ reason }) => /^".*?" is false (at \d[^:]*):/.exec(reason ?? '')?.[1];
+const momentOfState = (violation) => /^at \d.*/.exec(whenOwnIsFalse(violation) ?? '')?.[0];
 
 /* What never happens becomes certain at a time that can be later than the last record about it. */
 function indexOfViolation(run, violation) {

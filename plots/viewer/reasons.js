@@ -21,6 +21,7 @@
  * - If the property names a message that a node has left unanswered, an earlier copy at this node comes before other copies.
  * - A message whose fields name another resource or object does not count.
  * - One run cannot show whether a recovery or an unusual message is the cause, so the page names both.
+ * - If two nodes have recovered, the page names both. The one that has lost its stable storage comes first.
  * - If the best reason is old, the page also names a fault or a loss from just before the violation.
  * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
  * - A crash between the messages of a handler comes before a slow message, if the last one that was sent has led to the violation.
@@ -79,7 +80,7 @@ function sceneOf(run, violation, { nodes, anchors, isContradiction }) {
         }
     }
     return {
-        index, named, nodes, anchors, pasts, reach, isLasting, losses, isWaiting: LASTING.includes(violation.property), isElection: ELECTIONS.includes(violation.property),
+        index, named, nodes, anchors, pasts, reach, isLasting, losses, isWaiting: isAboutWait(violation), isElection: ELECTIONS.includes(violation.property),
         operations: [...(violation.reason ?? '').matchAll(/\(record (\d+)/g)].map(([, number]) => indexOfRecord(run, Number(number))),
         subjects: isLasting ? [] : ['resource', 'object'].map((field) => [field, numbersAfter(field, violation.reason ?? '')]).filter(([, values]) => values.length > 0),
         overtaken: Number(/node (\d+) (?:still waits|has waited)/.exec(ORDERS.includes(violation.property) ? violation.reason : '')?.[1] ?? -1),
@@ -701,6 +702,19 @@ function withRecovery(run, scene, reasons) {
     return [first, { ...second, isAlternative: true }, ...reasons.filter((reason) => reason !== best && reason !== recovery)];
 }
 
+/* A node that the violation names need not be the one that has forgotten something. So a crash of another node that has lost its
+ * stable storage comes before one that has lost none; without such a loss, the first one of another node gets `isAlternative`. */
+function withOtherCrash(run, scene, reasons) {
+    const [best] = reasons, isRecovery = ({ kind, fault }) => kind === 'crash' && !fault.isLate && !fault.lasts && fault.to <= scene.index;
+    if (!best || !isRecovery(best) || best.weight >= WEIGHTS.cutSends) {
+        return reasons;
+    }
+    const others = reasons.filter((reason) => isRecovery(reason) && reason.fault.node !== best.fault.node);
+    const isWiped = ({ fault }) => lossOfStorage(run, fault) === 2, wiped = !isWiped(best) && others.find(isWiped);
+    const [first, second] = wiped ? [wiped, best] : [best, others[0]];
+    return second ? [first, { ...second, isAlternative: true }, ...reasons.filter((reason) => reason !== first && reason !== second)] : reasons;
+}
+
 /* The run has probably survived an old reason. So a fault or a loss from just before the violation gets `isAlternative`.
  * So does a cut or partition that follows a crash and still lasts. */
 function withRecentBeside(run, scene, reasons) {
@@ -751,7 +765,7 @@ function reasonsOf(run, violation, happened) {
     const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
     const ordered = withDamageBeside(run, withLossBeside(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, withPauseBeforeClock(run, scene, sorted)))));
-    return withNotedFaults(run, scene, withRecentBeside(run, scene, withRecovery(run, scene, ordered))).slice(0, 8 * REASONS_MAX)
+    return withNotedFaults(run, scene, withRecentBeside(run, scene, withRecovery(run, scene, withOtherCrash(run, scene, ordered)))).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i)
         .slice(0, REASONS_MAX);

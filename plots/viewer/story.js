@@ -292,6 +292,11 @@ function stepStory(by) {
 /* Properties that are violated because something does not happen until the end of the run. */
 const LASTING = ['every_request_granted', 'every_request_answered', 'every_process_ends', 'agreement_on_leader', 'every_access_completed', 'deadlock_detected', 'reliable_delivery', 'uniform_delivery', 'termination'];
 
-function isSafety(violation) {
-    return !LASTING.includes(violation.property) && !(violation.reason ?? '').includes('at the end of the run');
-}
+/* The reason of a property() begins with its statement, and says when that is false. The scenario has chosen the name and the
+ * statement, so neither shows what kind of property it is. */
+const whenOwnIsFalse = ({ reason }) => /^".*?" is false (at [^:]*)/.exec(reason ?? '')?.[1];
+
+/* Does a property of dasim say that something never happens? */
+const isAboutWait = (violation) => LASTING.includes(violation.property) && !whenOwnIsFalse(violation);
+
+const isSafety = (violation) => !isAboutWait(violation) && whenOwnIsFalse(violation) !== 'at the end of the run';

@@ -206,6 +206,42 @@ static void check_words(lua_State *L, int line, const dasim_message *m, const sh
     }
 }
 
+/* Does the name of another member begin with that of this one, as `last_applied` does for `last`? */
+static bool is_prefix_of_other(const shape *fields, const shape *member)
+{
+    const size_t size = strlen(member->name);
+    bool is = false;
+    for (uint32_t i = 0; i < fields->count && !is; i++) {
+        const char *other = fields->parts[i].name;
+        is = g_str_has_prefix(other, member->name) && other[size] == '_';
+    }
+    return is;
+}
+
+/* For a page, {last} stands for all fields last_MEMBER. If not all of them belong to the record
+ * `last`, its members take its place: "(index {last_index}, term {last_term})". */
+static void spell_out_records(lua_State *L, dasim_message *m, const shape *fields)
+{
+    for (uint32_t i = 0; m->help && i < fields->count; i++) {
+        const shape *member = &fields->parts[i];
+        const shape *entry = member->kind == SHAPE_LIST ? member->parts : member;
+        if (member->message || entry->kind != SHAPE_RECORD || !is_prefix_of_other(fields, member)) {
+            continue;
+        }
+        lua_pushliteral(L, "(");
+        for (uint32_t k = 0; k < entry->count; k++) {
+            const char *name = entry->parts[k].name;
+            lua_pushfstring(L, "%s {%s_%s}%s", name, member->name, name,
+                            k + 1 < entry->count ? ", " : ")");
+            lua_concat(L, 2);
+        }
+        const char *members = lua_tostring(L, -1);
+        m->help = script_keep(L, luaL_gsub(L, m->help, lua_pushfstring(L, "{%s}", member->name),
+                                           members));
+        lua_pop(L, 3);
+    }
+}
+
 /* messages = { REQUEST = { "may I enter? ({time})", time = 0 }, REPLY = "yes", LEAVE = {} }: sorted
  * by name. Also requests and indications. */
 static dasim_message *read_messages(const reader *r, const char *key, shape **shapes,
@@ -253,6 +289,7 @@ static dasim_message *read_messages(const reader *r, const char *key, shape **sh
         }
         (*shapes)[i].name = messages[i].name;
         check_words(L, location_line(L, &member), &messages[i], &(*shapes)[i]);
+        spell_out_records(L, &messages[i], &(*shapes)[i]);
         if (shape_member(&(*shapes)[i], "from") && strcmp(key, "messages") == 0) {
             fail_at(L, location_line(L, &member),
                     "%s.from is always the sender; choose another name for the field",

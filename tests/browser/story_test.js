@@ -9,7 +9,7 @@ const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('readRun', 'indexRun', 'mainViolation', 'explain', 'explanationInWords', 'placesOfViolations', 'entriesOf', 'tellRecords', 'momentOf',
     'placeInRun', 'systemAt', 'flightsAt', 'rowNames', 'situationInWords', 'nameOfObject', 'lastSteps', 'objectsInUse', 'isDown', 'waitsAt', 'chainOf',
-    'indexOfRecord', 'messagesInWords', 'ownerOf', 'findDifference', 'stateAt', 'changedAt', 'formatDuration');
+    'indexOfRecord', 'messagesInWords', 'ownerOf', 'findDifference', 'stateAt', 'changedAt', 'formatDuration', 'wordsOf');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(`scenarios/${scenario}.lua`, path.join(work, `story-${path.basename(scenario)}.html`), ...options));
@@ -95,6 +95,8 @@ const CAUSES = {
     changed_once: /was changed on its way\.$/,
     slow_afterwards: /recovered at 300 ms without its volatile state\.$/,
     wiped_disk: /Before that, node 0 crashed at 5\.00 ms .* without its state\. Another possible cause: PLUS /,
+    crash_of_client: /Before that, node 0 crashed at 20\.0 ms .* Another possible cause: node 1 crashed /,
+    named_like_liveness: /^Node 0 announces, but node 1 has work\.$/,
     two_times: /^Node 0 hears at 1\.00 ms, node 1 at 2\.00 ms\./,
     cut_and_pauses: /Before that, node 1 was paused from 1\.00 s on\. Other possible causes: node 2 was paused at 1\.00 s; the link/,
     late_copy: /^The accesses of nodes 0, 1 and 3 to the memory never end\. [^.]*ASK_READ /,
@@ -214,6 +216,10 @@ const TOLD = {
 };
 
 function operationsAreToldTruly() {
+    const vote = runOfText('vote', `local a = algorithm { name = "a", on_boot = function(me) me:broadcast("VOTE", { last = { term = 2 }, last_applied = 4 }) end,
+            messages = { VOTE = { "my last entry is {last}", last = { term = 0 }, last_applied = 0 } }, on_message = { VOTE = function() end } }
+        return scenario { nodes = 2, run = a {}, duration = "1s" }`);
+    equal(viewer.wordsOf(vote, vote.messageSend[0]), 'my last entry is (term 2)', 'a record in the text of a message has only its own members');
     for (const [scenario, expected] of Object.entries(TOLD)) {
         const run = runOf(scenario), told = viewer.entriesOf(run).map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, text }) => `${who} ${text}`);
         claim(told.includes(expected), `${scenario}: the story says '${expected}'`, told);
