@@ -175,6 +175,10 @@ static NOINLINE void add_slow(metrics *m, const record *arrival, int64_t delay)
 
 static ALWAYS_INLINE void note_if_slow(metrics *m, const record *arrival, int64_t delay)
 {
+    if (delay <= m->slowest_short) {
+        return;
+    }
+    m->slowest_short = delay < m->long_delay_min ? delay : m->slowest_short;
     if (delay > m->slowest || delay >= m->long_delay_min) {
         add_slow(m, arrival, delay);
     }

@@ -125,6 +125,7 @@ typedef struct metrics {
     bool election_needs_all;    /* records; see leadership_needs_all() */
     GArray *slow_messages;      /* each long delay, and each that is longer than all before it */
     int64_t slowest;            /* the longest of these delays */
+    int64_t slowest_short;      /* the longest delay below `long_delay_min` */
     uint32_t long_delays;       /* their count; see metrics_long_delays() */
     int64_t long_delay_min;     /* INT64_MAX: none is kept */
     delay_range warm_up_delays; /* min > max: no message of the warm-up has arrived */

@@ -591,7 +591,7 @@ void put_huge_sums(page *p, const metrics *m)
 void put_metrics(page *p, const scenario *s, const run_result *r)
 {
     const metrics *m = r->metrics;
-    if (r->ended_at < s->warm_up || measured_work_is_in_warm_up(m)) {
+    if (measured_work_is_in_warm_up(m)) {
         put_label(p, "metrics");
         g_string_append_printf(p->text, "none: the %s ended before `warm_up`, ",
                                r->ended_at < s->warm_up ? "run" : "workload");

@@ -432,6 +432,29 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
     return all;
 }
 
+/* `drift` keeps a lease safe, but does not lengthen it for its holder. So a fast clock that `drift`
+ * allows for can still leave no time for a message and its answer. drift_words() names the other
+ * clocks. To be freed. */
+static GArray *allowed_fast_clocks(const timing *t, const run_result *r, moment_of_run until)
+{
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(wrong_clock));
+    const clock_history *h = breaches_clocks(r->breaches);
+    uint32_t count;
+    const uint32_t *nodes = clock_history_nodes(h, &count);
+    const bool is_enough = t->slowest < t->timeout / 2; /* for exact clocks */
+    for (uint32_t i = 0; is_enough && i < count; i++) {
+        wrong_clock c = {.node = nodes[i]};
+        if (measure(t, h, MIN(until.at, world_now(r->world)), &c) && c.length <= 2 * t->slowest &&
+            !is_byzantine(r, c.node) &&
+            !world_plays_role(r->world, c.node, t->component, "coordinator", 0) &&
+            breaches_was_involved(r->breaches, r->world, c.node, until.record)) {
+            g_array_append_val(all, c);
+        }
+    }
+    g_array_sort(all, compare_clocks);
+    return all;
+}
+
 static bool is_possible(const timing *t, const timing_fault *f)
 {
     if (f->kind == TIMING_PAUSE) {
@@ -670,6 +693,34 @@ static map *pauses_by_end(const run_result *r)
     return pauses;
 }
 
+static uint64_t pair_of(uint32_t sender, uint32_t receiver)
+{
+    return (uint64_t)sender << 32 | receiver;
+}
+
+/* A link -> the longest of these delays on it. To be freed. */
+static map *slowest_by_link(const GArray *messages)
+{
+    map *slowest = map_new();
+    for (guint i = 0; i < messages->len; i++) {
+        const slow_message *m = &g_array_index(messages, slow_message, i);
+        int64_t *delay = map_at(slowest, pair_of(m->sender, m->receiver));
+        *delay = MAX(*delay, m->delay);
+    }
+    return slowest;
+}
+
+/* If the timeout is for a message and its answer: is it enough for this message together with the
+ * slowest one in the other direction? */
+static bool fits_round_trip(const timing *t, const run_result *r, const map *slowest,
+                            const slow_message *m)
+{
+    int64_t back = 0;
+    map_get(slowest, pair_of(m->receiver, m->sender), &back);
+    return t->interval == 0 && !has_timeout_rule(t->config) &&
+           m->delay < t->timeout - MAX(back, r->metrics->slowest_short);
+}
+
 /* The slowest message that can have caused a timeout: a component waits only for its own messages
  * and for those below it. If there is none, its delay is less than half of the timeout. The time
  * that a message has waited for the end of a pause does not count for this choice. */
@@ -684,7 +735,7 @@ static slow_message slowest_suspect(const timing *t, const run_result *r, moment
                    ? metrics_slowest_until(r->metrics, until.at)
                    : slowest;
     }
-    map *pauses = pauses_by_end(r);
+    map *pauses = pauses_by_end(r), *by_link = slowest_by_link(all);
     int64_t longest = -1;
     for (guint i = 0; i < all->len; i++) {
         const slow_message *m = &g_array_index(all, slow_message, i);
@@ -694,6 +745,7 @@ static slow_message slowest_suspect(const timing *t, const run_result *r, moment
         const int64_t rest = m->delay - pause < t->timeout / 2 ? 0 : m->delay - pause;
         const bool is_slower = rest > longest || (rest == longest && m->delay > slowest.delay);
         if (is_slower && m->sent_at <= until.at && (awaited >> m->component & 1) &&
+            !fits_round_trip(t, r, by_link, m) &&
             breaches_overlaps_timeout(r->breaches, t->component, m->sent_at, arrival,
                                       until.record)) {
             slowest = *m;
@@ -701,6 +753,7 @@ static slow_message slowest_suspect(const timing *t, const run_result *r, moment
         }
     }
     map_free(pauses);
+    map_free(by_link);
     return slowest;
 }
 
@@ -760,12 +813,20 @@ static int64_t time_of_suspects(const timing *t, const run_result *r, moment_of_
     return is_earlier && slowest_suspect(t, r, dated).delay >= t->timeout / 2 ? dated.at : until.at;
 }
 
+/* The first heartbeat must arrive within the timeout. After that, only the difference between two
+ * delays matters, and it may use this part of the time that the interval leaves. */
+static bool keeps_heartbeats_close(const timing *t, int64_t delay, int64_t part)
+{
+    return t->interval > 0 && delay < t->timeout &&
+           delay - t->fastest < (t->timeout - t->interval) / part;
+}
+
 /* If the component declares no timeout, its timers show one. Nothing says for how many messages
  * they wait, so only a much shorter delay is harmless. */
 static bool is_in_time(const timing *t, const run_result *r, int64_t delay)
 {
     return t->timeout > 0
-               ? delay < t->timeout / 2
+               ? delay < t->timeout / 2 || keeps_heartbeats_close(t, delay, 2)
                : delay <= t->usual ||
                      delay <= world_shortest_timer(r->world, t->component) / UNKNOWN_MARGIN;
 }
@@ -826,13 +887,19 @@ static void append_overdue(GString *text, const timing *t, const run_result *r, 
     }
 }
 
-/* Faults can have delayed even the fastest message, so the latency of `links` must do so, too. */
-static bool links_use_up_timeout(const timing *t, const run_result *r)
+/* The time that any message needs. Faults can have delayed even the fastest one that has arrived,
+ * so the latency of `links` counts, too. */
+static int64_t least_delay(const timing *t, const run_result *r)
 {
     const link_quality *usual = &world_config_of(r->world)->network.usual;
     const int64_t latency =
         duration_after(distribution_sample(&usual->delay, 0), distribution_sample(&usual->base, 0));
-    const int64_t least = MIN(latency, t->fastest);
+    return MIN(latency, t->fastest);
+}
+
+static bool links_use_up_timeout(const timing *t, const run_result *r)
+{
+    const int64_t least = least_delay(t, r);
     return t->timeout > 0 && least >= t->timeout - least;
 }
 
@@ -848,8 +915,8 @@ static char *words_of_own_timing(uint32_t component, const run_result *r, moment
         find_overdue(&t, r, (moment_of_run){until.record, sent_until}, slowest.delay);
     t.has_overdue = overdue.number > 0;
     const timing of_clocks = timing_of_clocks(&t, r);
-    GArray *clocks = t.drift < 0 ? wrong_clocks(&of_clocks, r, until)
-                                 : g_array_new(FALSE, FALSE, sizeof(wrong_clock));
+    GArray *clocks =
+        t.drift < 0 ? wrong_clocks(&of_clocks, r, until) : allowed_fast_clocks(&t, r, until);
     causes found = append_faults(text, &t, r, clocks, until, slowest);
     int64_t delay = slowest.delay - found.longest_pause;
     bool was_in_time = t.was_right || is_in_time(&t, r, delay);
@@ -857,7 +924,8 @@ static char *words_of_own_timing(uint32_t component, const run_result *r, moment
         bool is_alone = text->len == 0;
         found.has_message = true;
         /* with a fast answer, or with a timeout that dasim does not know */
-        bool can_be_in_time = t.timeout == 0 || slowest.delay < t.timeout - t.fastest;
+        bool can_be_in_time = t.timeout == 0 || slowest.delay < t.timeout - least_delay(&t, r) ||
+                              keeps_heartbeats_close(&t, slowest.delay, 1);
         g_string_append_printf(text, "%s%sthe slowest message took %s",
                                !is_alone        ? "; " ALSO_POSSIBLE
                                : can_be_in_time ? POSSIBLE_CAUSE

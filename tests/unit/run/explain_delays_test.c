@@ -217,8 +217,9 @@ Test (explain_delays, a_slow_message_breaks_no_declared_timeout_if_no_timer_expi
 }
 
 Test (explain_delays, a_slow_message_whose_answer_can_be_in_time_is_only_a_possible_cause) {
-    expect_words(ONE_LATE("at('1ms', crash(2)), "), "possible cause: the slowest message took 6.00",
-                 true);
+    expect_words(ONE_LATE("at('1ms', crash(2)), delay('OK', nth(1), '4ms'), "),
+                 "possible cause: the slowest message took 6.00", true);
+    expect_words(ONE_LATE("at('1ms', crash(2)), "), "the slowest message", false);
 }
 
 #define SPLIT_AFTER(faults)                                                                        \
@@ -407,4 +408,38 @@ Test (explain_delays, a_pause_that_a_crash_ends_needs_a_timeout_to_be_a_cause) {
     expect_words("return scenario { nodes = 2, run = election.bully {}, duration = '1s', faults = "
                  "{ at('10ms', pause(1)), at('390ms', crash(1)) } }",
                  "bully assumes that", false);
+}
+
+Test (explain_delays, a_constant_delay_does_not_keep_heartbeats_apart) {
+#define BEATS_SPLIT(latency)                                                                       \
+    ELECTION("bully { timeout = '500ms', failure_detector = failure_detector.heartbeat { "         \
+             "timeout = '100ms' } }",                                                              \
+             "links = { latency = " latency " }, faults = { at('1s', partition({ 2 })) }")
+    expect_words(BEATS_SPLIT("'60ms'"), "the slowest message", false);
+    expect_words(BEATS_SPLIT("uniform('1ms', '90ms')"), "the slowest message", true);
+}
+
+#define ONE_CLIENT(params, more)                                                                   \
+    "return scenario { nodes = 2, duration = '1s', run = mutex.coordinator { request_timeout = "   \
+    "'40ms', lease = '50ms', " params " }, workload = lock_clients { clients = { 1 }, think = "    \
+    "'10ms', hold = '1ms' }, " more " }"
+
+Test (explain_delays, a_slow_message_is_no_cause_if_the_other_direction_is_fast) {
+#define BACK(latency)                                                                              \
+    ONE_CLIENT("", "links = { latency = '" latency "', link(1, 0, { latency = '30ms' }) }, "       \
+                   "faults = { at('500ms', cut(0, 1)) }")
+    expect_words(BACK("1ms"), "the slowest message", false);
+    expect_words(BACK("21ms"), "the slowest message", true);
+}
+
+Test (explain_delays, a_clock_that_drift_allows_for_can_still_make_a_lease_too_short) {
+    static const char text[] =
+        ONE_CLIENT("drift = '30%'", "links = { latency = '22ms' }, clocks = { drift = '25%' }");
+    expect_words(text, "the fast clock of node 1 shortens a timeout of 50.0 ms to 40.0 ms", true);
+    expect_words(text, "clock of node 0", false);
+}
+
+Test (explain_delays, a_run_that_is_blocked_in_its_warm_up_shows_the_metrics_that_it_has) {
+    expect_words(LOCK("lamport {}, warm_up = '300ms'", "drop('REQUEST', each())"),
+                 "3 long waits from before `warm_up`", true);
 }
