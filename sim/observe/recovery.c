@@ -108,6 +108,7 @@ struct recovery {
     moment_of_run agreed; /* the last agreement on a leader that closed faults */
     int64_t disagreed_at; /* the start of the disagreement before it ... */
     bool is_unmeasured;   /* ... which is after the measured work */
+    map aftermath;        /* records that follow from before `agreed` -> timers since then */
     /* Of an election: the faults that no disagreement has followed yet. */
     map stopped; /* the nodes that they still keep down or paused */
     bool has_link_fault;
@@ -522,11 +523,34 @@ static void forget_ended_faults(recovery *y, const world *w, const record *r)
     }
 }
 
-/* An agreement does not count if it ends at the same instant, or by a message or a timer that was
- * already pending when it began. */
+/* Does the running handler follow from a message or a timer that was already pending when the last
+ * agreement began? Then *timers is the number of later timers in this chain. */
+static bool is_aftermath(const recovery *y, int64_t *timers)
+{
+    *timers = 0;
+    return y->origin != ORIGIN_LOCAL &&
+           (y->origin < y->agreed.record || map_get(&y->aftermath, y->origin, timers));
+}
+
+/* Notes the messages that such a handler sends, and its own record, which is the cause of the timers
+ * that it arms. Heartbeats repeat for ever, so a chain ends with its first new timer. */
+static void follow_aftermath(recovery *y, const record *r)
+{
+    enum { RECORDS_MAX = 1 << 20 };
+    const bool can_arm = r->kind == RECORD_RECEIVE || r->kind == RECORD_TIMER;
+    int64_t timers;
+    if ((can_arm || r->kind == RECORD_SEND) && r->component == y->component &&
+        is_aftermath(y, &timers) && timers + can_arm <= 1 &&
+        map_count(&y->aftermath) < RECORDS_MAX) {
+        map_put(&y->aftermath, r->number, timers + can_arm);
+    }
+}
+
+/* An agreement does not count if it ends at the same instant, or by such a chain. */
 static bool ends_apparent_agreement(const recovery *y, const record *r)
 {
-    return r->at == y->agreed.at || (y->origin != ORIGIN_LOCAL && y->origin < y->agreed.record);
+    int64_t timers;
+    return r->at == y->agreed.at || is_aftermath(y, &timers);
 }
 
 /* Before the first election, no client has needed a leader. So only the last fault counts, and not
@@ -550,6 +574,9 @@ static void on_election(recovery *y, const world *w, const record *r, int64_t wo
     if (is_fault(r)) {
         confirm_faults(y, &y->whole, UINT64_MAX);
     }
+    if (y->whole.unconfirmed->len > 0) {
+        follow_aftermath(y, r);
+    }
     const bool was_idle = leadership_is_idle(y->election);
     const bool begins = leadership_begins(y->election, r);
     if (begins && was_idle) {
@@ -568,6 +595,7 @@ static void on_election(recovery *y, const world *w, const record *r, int64_t wo
         confirm_faults(y, &y->whole, UINT64_MAX);
     } else if (y->whole.open->len > 0) {
         y->agreed = (moment_of_run){r->number, r->at};
+        map_clear(&y->aftermath);
         y->disagreed_at = g_array_index(y->whole.open, fault, 0).since;
         y->is_unmeasured = y->disagreed_at > work_ends_at;
         close_faults(&y->whole, r->at, r->number);
@@ -764,6 +792,7 @@ recovery *recovery_new(const world *w, int64_t warm_up, const lock_demand *deman
     y->warm_up = warm_up;
     y->last_fault = y->stopped_at = -1;
     map_init(&y->stopped, sizeof(int64_t));
+    map_init(&y->aftermath, sizeof(int64_t));
     map_init(&y->own_messages, sizeof(uint64_t));
     map_init(&y->hit_types, sizeof(int64_t));
     map_init(&y->outcomes, sizeof(outcome));
@@ -801,6 +830,7 @@ void recovery_free(recovery *y)
     watch_clear(&y->whole);
     map_clear(&y->outcomes);
     map_clear(&y->stopped);
+    map_clear(&y->aftermath);
     map_clear(&y->own_messages);
     map_clear(&y->hit_types);
     waiting_requests_clear(&y->deferred);

@@ -374,6 +374,7 @@ Test (recovery, of_an_election_goes_on_if_a_pending_message_or_timer_ends_the_ag
         {"a later message ends it", CAMPS "12N3.4 15Sb3>0 20Tb 20J0.3", 1, 0, 3, 3},
         {"a pending timer ends it", CAMPS "10M1>0 12N3.4 20K0 20J0.3", 0, 1, 0, 0},
         {"a later timer ends it", CAMPS "12N3.4 15M1>0 20K0 20J0.3", 1, 0, 3, 3},
+        {"it causes a message", CAMPS "12N3.4 20Ta 20Sb0>1 21Tb 21J1.3", 0, 1, 0, 0},
         {"a later fault ends it", CAMPS "12N3.4 20Ta 21X4", 1, 1, 3, 3},
     };
     EXPECT_ALL(&stub_election, all);
