@@ -20,7 +20,7 @@
  * A component can change its answer because time passes, for example when a lease ends. It reads
  * the clock for this, which nobody sees; but the durations are among its parameters. So a loop that
  * asks components must go on for longer than all of these, unless all its answers are final, such
- * as the end of a stream. A component of the user can have any limit in its code. So such a loop is
+ * as the end of a stream, or no component has used its clock or a timer. A component of the user can have any limit in its code. So such a loop is
  * not certain if this component has used its clock or a timer, or if its state changes or messages
  * are sent in each period.
  *
@@ -104,14 +104,20 @@ static bool is_unchanged(const processes *self, const world *w, uint32_t id)
                 : l->changes == s->change.count);
 }
 
-static bool user_measures_time(const processes *self, const world *w)
+/* Has one of these components used its clock or a timer? `components` has a bit for each. */
+static bool measure_time(const world *w, uint32_t components)
 {
     bool does = false;
-    for (uint32_t i = 0; self->config.of_user >> i != 0 && !does; i++) {
-        does = (self->config.of_user >> i & 1) &&
-               (world_has_read_clock(w, i) || world_shortest_timer(w, i) > 0);
+    for (uint32_t i = 0; i < world_config_of(w)->stack_size && !does; i++) {
+        does =
+            (components >> i & 1) && (world_has_read_clock(w, i) || world_shortest_timer(w, i) > 0);
     }
     return does;
+}
+
+static bool user_measures_time(const processes *self, const world *w)
+{
+    return measure_time(w, self->config.of_user);
 }
 
 /* A checksum of the states and random draws of the components of the user, and of the number of
@@ -132,7 +138,7 @@ static bool has_lasted(const processes *self, const world *w, uint32_t id)
     if (l->looks.can_change && user_measures_time(self, w)) {
         return false;
     }
-    if (!l->looks.can_change || self->patience == 0) {
+    if (!l->looks.can_change || self->patience == 0 || !measure_time(w, UINT32_MAX)) {
         return true;
     }
     int64_t lasted = world_now(w) - process_loop_since(self, w, id).at;

@@ -88,6 +88,7 @@ Test (polling, the_rate_of_an_endless_loop_is_for_the_time_that_was_simulated) {
 Test (polling, a_loop_that_a_timeout_can_end_is_given_the_duration_that_decides_it) {
     outcome o = perform("return scenario { nodes = 1, run = channel.socket {}, processes = { "
                         "process(0, function(p) local r = p:socketpair('stream') "
+                        "p:bind(p:socket('internet', 'stream'), 80) " /* reads the clock */
                         "p:nonblock(r, true) while not p:read(r) do end end) } }",
                         1, NULL);
     const char *words = o.result->explanation;

@@ -905,6 +905,15 @@ Test (servers, a_holder_that_the_end_of_the_workload_stops_has_not_kept_its_lock
     outcome_clear(&o);
 }
 
+Test (servers, timeouts_of_a_module_that_has_not_measured_time_cannot_end_a_loop) {
+    outcome o = perform("return scenario { nodes = 1, run = channel.socket {}, processes = { "
+                        "process(0, function(p) local a = p:socketpair('stream') "
+                        "p:nonblock(a, true) while not p:read(a) do end end) } }",
+                        1, NULL);
+    expect_finding(&o, "pair", VERDICT_VIOLATED, "endless loop with p:read");
+    outcome_clear(&o);
+}
+
 Test (servers, a_short_settle_does_not_hide_a_cycle_of_resources) {
     outcome o = perform("local function work(a, b) return function(p) p:serve() p:lock(a) "
                         "p:sleep('10ms') p:lock(b) end end return scenario { nodes = 3, resources "
