@@ -266,9 +266,9 @@ const command command_new = {
     .arguments = "SERVICE NAME",
     .summary = "write an algorithm of your own that runs, to begin with",
     .options = options,
-    .more = "SERVICE is mutex, election, memory, failure_detector, or any other name: then the\n"
-            "algorithm declares its own operations. The files are NAME.c and NAME.lua in the\n"
-            "current folder. Files that exist are never changed.",
+    .more = "SERVICE is mutex, election, memory, failure_detector, or a name that dasim does\n"
+            "not know: then the algorithm declares its own operations. The files are NAME.c and\n"
+            "NAME.lua in the current folder. Files that exist are never changed.",
     .access = CONFINES_ITSELF, /* not at all: it reads no files */
     .run = run,
 };

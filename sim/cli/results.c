@@ -57,11 +57,13 @@ const command command_results = {
     .arguments = "FILE",
     .summary = "check a results database for damage and print its checksum",
     .options = options,
-    .more = "Two databases have the same checksum if they contain the same cells, results and\n"
-            "failures. The order in which they were written does not matter.\n"
-            "\n"
-            "Exit status: 0 the file is undamaged; 2 it is not a results database; 4 it cannot be\n"
-            "read, or a row does not match its checksum.",
+    .more =
+        "Two databases have the same checksum if they contain the same cells, results and\n"
+        "failures. The order in which they were written does not matter.\n"
+        "\n"
+        "Exit status: 0 all rows match their checksums; 2 it is not a results database; 4 it\n"
+        "cannot be read, or a row does not match. Other parts of the file, such as its list of\n"
+        "free pages, are not checked; `dasim merge` copies the rows into a new file.",
     .access = CHANGES_FILES,
     .run = run,
 };

@@ -214,7 +214,7 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
         cli_set_complete();
     }
     int status = write_result(s, r, o) ? r->exit_status : EXIT_FILE;
-    if (r->status == RUN_CALLBACK) {
+    if (r->status == RUN_CALLBACK || (o->quiet && r->status == RUN_CRASH)) {
         complain("%s", r->explanation);
     }
     run_result_free(r);

@@ -121,13 +121,16 @@ static char *plain_failure_words(const char *name, const module_failure *f)
                                name, module_error_words(f->error), handler, f->node,
                                duration_format(f->at).text, f->record, f->text);
     }
-    if (f->line == 0) { /* assert() of a foreign module: the text has the file and the line */
-        return g_strdup_printf("the assertion %s failed on node %" PRIu32 " in %s at %s", f->text,
-                               f->node, handler, duration_format(f->at).text);
-    }
-    return g_strdup_printf("the assertion `%s` in line %" PRIu32 " of %s failed on node %" PRIu32
-                           " in %s at %s",
-                           f->text, f->line, name, f->node, handler, duration_format(f->at).text);
+    /* For assert() of a foreign module, the text has the file and the line. */
+    char *assertion =
+        f->line == 0 ? g_strdup(f->text)
+                     : g_strdup_printf("`%s` in line %" PRIu32 " of %s", f->text, f->line, name);
+    char *words =
+        g_strdup_printf("the assertion %s failed on node %" PRIu32
+                        " in %s at %s, after record %" PRIu64,
+                        assertion, f->node, handler, duration_format(f->at).text, f->record);
+    g_free(assertion);
+    return words;
 }
 
 char *run_missing_link_words(const world_config *config, const module_failure *f)

@@ -43,9 +43,10 @@ static void gives(const char *body, const char *expected)
     char *check = g_strdup_printf("%s", body);
     char *found = explanation_of(check);
     char *words =
-        g_strdup_printf("the assertion `%s` in line 4 of x failed on node 1 in on_boot at 0",
+        g_strdup_printf("the assertion `%s` in line 4 of x failed on node 1 in on_boot at 0, "
+                        "after record ",
                         expected);
-    cr_expect_str_eq(found, words, "%s: %s", body, found);
+    cr_expect(found && g_str_has_prefix(found, words), "%s: %s", body, found);
     g_free(words);
     g_free(found);
     g_free(check);
@@ -375,8 +376,8 @@ Test (lua_algorithm, a_crash_between_sends_keeps_what_was_written_before) {
         "'GO')) } "
         "}\n";
     outcome o = perform(text, 1, NULL);
-    cr_expect_str_eq(o.result->explanation,
-                     "the assertion `true2` in line 5 of x failed on node 0 in on_boot at 11.0 ms");
+    cr_expect_str_eq(o.result->explanation, "the assertion `true2` in line 5 of x failed on node 0 "
+                                            "in on_boot at 11.0 ms, after record 11");
     outcome_clear(&o);
 }
 
