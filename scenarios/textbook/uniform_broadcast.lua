@@ -23,6 +23,7 @@ end
 
 local reliable = algorithm {
   name = uniform and "majority_ack" or "eager", provides = "broadcast",
+  assumes = { "reliable" },
   requests = { BROADCAST = { value = 0 } }, indications = { DELIVER = { value = 0 } },
   messages = { DATA = { "{value}", value = 0 } },
   state = { value = 0, has = per_node(false), delivered = false },
