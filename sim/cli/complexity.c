@@ -1,6 +1,7 @@
 /* dasim complexity: compares measured costs with published formulas. */
 #include "cli/built_in.h"
 #include "cli/gnuplot.h"
+#include "cli/helper.h"
 
 #include "complexity/complexity.h"
 #include "sweep/grid.h"
@@ -79,30 +80,73 @@ static bool take_output(const task *t)
     return is_plain;
 }
 
-static void write_figure(task *t)
+/* Modules run in this process, so it may change no file: a helper writes the figure. */
+static const char *figure_file; /* the value of -o */
+static int helper = -1;         /* its socket */
+
+/* To the helper; the script and the data follow. */
+typedef struct figure_request {
+    uint32_t script_size, data_size;
+} figure_request;
+
+/* "costs" for "figures/costs.svg". To be freed. */
+static char *figure_name(void)
+{
+    char *name = g_path_get_basename(figure_file);
+    *strrchr(name, '.') = '\0';
+    return name;
+}
+
+/* NULL: the other process has ended. */
+static GString *receive_text(int socket, uint32_t size)
+{
+    GString *text = g_string_set_size(g_string_new(NULL), size);
+    if (!helper_next(socket, text->str, size)) {
+        g_string_free(g_steal_pointer(&text), TRUE);
+    }
+    return text;
+}
+
+static void serve(int socket)
 {
     static const char *const formats[] = {"svg", NULL};
-    const char *file = arguments_value(t->arguments, "out");
-    char *folder = g_path_get_dirname(file), *name = g_path_get_basename(file);
-    *strrchr(name, '.') = '\0';
-    GString *data = g_string_new(NULL), *settings = g_string_new(NULL), *plots = g_string_new(NULL);
+    figure_request r;
+    GString *script =
+        helper_next(socket, &r, sizeof r) ? receive_text(socket, r.script_size) : NULL;
+    GString *data = script ? receive_text(socket, r.data_size) : NULL;
+    if (data) { /* this process ends now, so nothing is freed */
+        const figure f = {g_path_get_dirname(figure_file), figure_name(), script->str, data};
+        const int status = gnuplot_begin(f.folder) ? gnuplot_draw(&f, formats) : EXIT_FILE;
+        helper_end_all();
+        helper_answer(socket, status);
+    }
+}
+
+static void write_figure(task *t)
+{
+    char *name = figure_name();
+    GString *data = g_string_new(NULL), *script = g_string_new(NULL), *plots = g_string_new(NULL);
     for (guint i = 0; i < t->all->len; i++) {
         complexity_append_data(t->all->pdata[i], data, i == 0);
     }
     /* For gnuplot, a name that begins with $ or < is not that of a file. */
     char *data_name = g_strconcat(g_ascii_isalnum(*name) ? "" : "./", name, ".tsv", NULL);
-    complexity_append_figure(t->all, data_name, settings, plots);
-    char *script = g_strconcat(settings->str, built_in_text("style.gp"), plots->str, NULL);
-    const figure f = {folder, name, script, data};
-    int drawn = gnuplot_draw(&f, formats);
-    t->status = drawn == EXIT_AS_EXPECTED ? t->status : drawn;
-    g_free(script);
+    complexity_append_figure(t->all, data_name, script, plots);
+    g_string_append(g_string_append(script, built_in_text("style.gp")), plots->str);
+    const figure_request r = {(uint32_t)script->len, (uint32_t)data->len};
+    const int drawn =
+        helper_send(helper, &r, sizeof r) && helper_send(helper, script->str, script->len)
+            ? helper_ask(helper, data->str, data->len)
+            : HELPER_ENDED;
+    if (drawn == HELPER_ENDED) {
+        complain("%s: the figure cannot be drawn: " HELPER_ENDED_WORDS, figure_file);
+    }
+    t->status = drawn == EXIT_AS_EXPECTED ? t->status : drawn == HELPER_ENDED ? EXIT_FILE : drawn;
     g_free(data_name);
     g_string_free(plots, TRUE);
-    g_string_free(settings, TRUE);
+    g_string_free(script, TRUE);
     g_string_free(data, TRUE);
     g_free(name);
-    g_free(folder);
 }
 
 /* ---------------------------------------------------------------------------------- measuring */
@@ -172,20 +216,17 @@ static void measure_all(task *t)
 /* Returns the exit status. */
 static int measure_confined(task *t)
 {
-    const char *out = arguments_value(t->arguments, "out");
-    char *folder = out ? g_path_get_dirname(out) : NULL;
-    t->status = out ? cli_check_output(out, OUTPUT_OTHER) : EXIT_AS_EXPECTED;
-    if (t->status == EXIT_AS_EXPECTED && folder && !gnuplot_begin(folder)) {
-        t->status = EXIT_FILE;
-    }
-    if (t->status == EXIT_AS_EXPECTED) {
-        if (out) {
-            cli_prints_before_files();
+    figure_file = arguments_value(t->arguments, "out");
+    if (figure_file) {
+        const int status = cli_check_output(figure_file, OUTPUT_OTHER);
+        if (status != EXIT_AS_EXPECTED || (helper = helper_start(serve)) < 0) {
+            return status != EXIT_AS_EXPECTED ? status : EXIT_FILE;
         }
-        cli_confine_reading(t->arguments, command_complexity.access, folder);
-        measure_all(t);
+        cli_prints_before_files();
     }
-    g_free(folder);
+    t->status = EXIT_AS_EXPECTED;
+    cli_confine_reading(t->arguments, command_complexity.access | WRITES_LATE, NULL);
+    measure_all(t);
     return t->status;
 }
 

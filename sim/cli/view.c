@@ -103,16 +103,15 @@ static void announce(const char *file, int *status)
     g_string_free(line, TRUE);
 }
 
-static int write_to_out(const arguments *a, const window *seen)
+static int write_to_out(const arguments *a, const window *seen, bool *written)
 {
-    bool written;
     late_output_begin(a, command_view.access, NULL);
     sandbox_self_test();
-    return cli_page(a, seen, PAGE_LIMIT, NULL, &written);
+    return cli_page(a, seen, PAGE_LIMIT, NULL, written);
 }
 
 /* Returns the exit status. */
-static int write_and_open(const arguments *a, const window *seen)
+static int write_and_open(arguments *a, const window *seen)
 {
     bool written = false;
     page_file = temporary_file(a->words->pdata[0]);
@@ -124,15 +123,13 @@ static int write_and_open(const arguments *a, const window *seen)
         remove_empty_folder();
         return EXIT_FILE;
     }
-    char *folder = g_path_get_dirname(page_file);
-    cli_confine_reading(a, command_view.access, folder);
-    sandbox_self_test();
-    int status = cli_page(a, seen, PAGE_LIMIT, page_file, &written);
+    g_ptr_array_add(a->names, (char *)(uintptr_t)"out"); /* as if the user had given this file */
+    g_ptr_array_add(a->values, page_file);
+    int status = write_to_out(a, seen, &written);
     if (written) {
         announce(page_file, &status);
     }
     helper_ask(helper, &(unsigned char){written ? OPEN_PAGE : REMOVE_FOLDER}, 1);
-    g_free(folder);
     g_free(page_file);
     return status;
 }
@@ -196,12 +193,13 @@ static bool fits(const arguments *a)
     return true;
 }
 
-static int view(const arguments *a)
+static int view(arguments *a)
 {
     window seen;
+    bool written;
     const char *out = arguments_value(a, "out");
     int status = !cli_window(a, &seen) || !fits(a) || (out && !cli_can_be_page(out)) ? EXIT_USAGE
-                 : out ? write_to_out(a, &seen)
+                 : out ? write_to_out(a, &seen, &written)
                        : write_and_open(a, &seen);
     window_clear(&seen);
     return status;

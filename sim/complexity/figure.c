@@ -11,6 +11,17 @@ static bool is_extreme(const dasim_cost *cost)
     return g_str_equal(cost->when, "best") || g_str_equal(cost->when, "worst");
 }
 
+/* Counts the values, measured or published, that a logarithmic axis can show. */
+static guint count_positive(const cost_row *row)
+{
+    guint count = 0;
+    for (guint i = 0; i < row->points->len; i++) {
+        const cost_point *point = &g_array_index(row->points, cost_point, i);
+        count += (point->measured > 0) + (point->formula > 0);
+    }
+    return count;
+}
+
 /* Points with bars for the interval of a mean. `number`: of the series in its panel, from 1. */
 static void append_series(const complexity *c, const cost_row *row, guint number, GString *script)
 {
@@ -26,12 +37,13 @@ static void append_series(const complexity *c, const cost_row *row, guint number
     if (row->load && cost_is_of_each(row->cost)) {
         g_string_append_printf(title, ", %s", load);
     }
-    g_string_append_printf(title, ": %s", row->cost->formula);
+    g_string_append_printf(title, ": %s%s", row->cost->formula,
+                           count_positive(row) < 2 * row->points->len ? " (0 is not drawn)" : "");
     g_string_append_printf(script,
                            "%s \\\n  data using 6:(%s ? $11 : NaN) with lines dashtype 2 "
                            "linewidth thick(1.5) linecolor rgb colour(%u) notitle, \\\n"
                            "  data using 6:(%s ? $8 : NaN)",
-                           number > 1 ? "," : "plot", rows->str, number, rows->str);
+                           number > 1 ? "," : "", rows->str, number, rows->str);
     if (!is_extreme(row->cost)) {
         g_string_append_printf(script, ":(%s ? $9 : NaN):(%s ? $10 : NaN)", rows->str, rows->str);
     }
@@ -47,16 +59,24 @@ static void append_series(const complexity *c, const cost_row *row, guint number
 
 static void append_panel(const complexity *c, bool is_time, GString *script)
 {
-    guint number = 0;
+    guint number = 0, positive = 0;
+    GString *series = g_string_new(NULL);
     g_string_append_printf(script, "set title '%s'\nset ylabel '%s'\n", c->algorithm->name,
                            is_time ? "ms (T = 1 ms, E = 10 ms)" : "messages");
     for (guint i = 0; i < c->rows->len; i++) {
         const cost_row *row = c->rows->pdata[i];
         if (row->is_time == is_time && row->points->len > 0) {
-            append_series(c, row, ++number, script);
+            append_series(c, row, ++number, series);
+            positive += count_positive(row);
         }
     }
-    g_string_append(script, number > 0 ? "\n" : "set multiplot next\n");
+    if (number > 0) { /* without any value, gnuplot finds no ranges */
+        g_string_append_printf(script, "plot%s%s\n", positive > 0 ? "" : " [2:64] [1:2]",
+                               series->str);
+    } else {
+        g_string_append(script, "set multiplot next\n");
+    }
+    g_string_free(series, TRUE);
 }
 
 void complexity_append_figure(const GPtrArray *all, const char *data, GString *settings,
