@@ -132,6 +132,9 @@ static int write_all(native_trace *t, const char *file, world *w, writings *x)
             status = EXIT_INCONCLUSIVE;
         }
     }
+    if (!writings_have_their_end(x) && status == EXIT_AS_EXPECTED) {
+        status = EXIT_INCONCLUSIVE;
+    }
     return writings_close(x) ? status : EXIT_FILE;
 }
 

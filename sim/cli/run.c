@@ -116,6 +116,9 @@ static bool write_result(const scenario *s, run_result *r, outputs *o)
     GString *text = g_string_new(NULL);
     bool good = true, has_summary = !o->quiet && !prints_data(o);
     if (cli_window_fits_end(&o->window, r->ended_at)) {
+        if (!writings_have_their_end(&o->traces) && r->exit_status == EXIT_AS_EXPECTED) {
+            r->exit_status = EXIT_INCONCLUSIVE;
+        }
         good = writings_close(&o->traces);
     } else { /* the traces have no records, and must not replace older ones */
         writings_drop(&o->traces);

@@ -234,6 +234,7 @@ void writing_begin(writing *x, const world *w, export_about about)
     about.files = files;
     about.window = x->window;
     about.limit = x->limit;
+    about.reached_limit = &x->reached_limit;
     x->start = start_of(x->out.file);
     if (x->as == export_find("dtrace") && !x->without_state &&
         !native_states_fit(world_config_of(w))) {
@@ -381,6 +382,20 @@ bool writings_open(writings *x, const arguments *a, const char *name, const wind
         x->all[x->count++].without_state = arguments_value(a, "no-state") != NULL;
     }
     return true;
+}
+
+bool writings_have_their_end(const writings *x)
+{
+    bool all = true;
+    for (const writing *each = x->all; each < x->all + x->count; each++) {
+        if (each->reached_limit && !each->is_full) {
+            char *reason = writing_why_full(each);
+            complain("the last changes of the states are missing: %s", reason);
+            g_free(reason);
+            all = false;
+        }
+    }
+    return all;
 }
 
 bool writings_close(writings *x)

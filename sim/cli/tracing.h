@@ -61,6 +61,7 @@ typedef struct writing {
     int64_t start;        /* the position in the file at which this output begins */
     uint64_t unchecked;   /* bytes that can have been written since the size was checked */
     uint64_t change_size; /* bytes that the changes of one state can need in the output */
+    bool reached_limit;   /* see export_about */
     bool is_page;
     bool is_of_run; /* it is a --trace, not the output of an export */
 } writing;
@@ -92,6 +93,9 @@ typedef struct writings {
  * false and sets the exit status; call writings_drop() for the files before. */
 bool writings_open(writings *x, const arguments *a, const char *name, const window *seen,
                    int *status);
+/* The changes of the last record can still fill a table. Reports each such output, and returns
+ * false if there is one. */
+bool writings_have_their_end(const writings *x);
 bool writings_close(writings *x); /* false if any file could not be written */
 void writings_drop(writings *x);
 

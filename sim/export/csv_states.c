@@ -12,11 +12,12 @@ typedef struct states {
     csv *csv;
     changes *changes; /* NULL: the run has no states */
     const window *window;
-    int64_t at;      /* of the record whose changes are found next */
-    GArray *earlier; /* change: the last one of each value before the selected time */
-    uint64_t limit;  /* see export_about */
-    bool lacks_rows; /* because of this limit */
-    map *places;     /* node and slot -> index in `earlier` + 1 */
+    int64_t at;          /* of the record whose changes are found next */
+    GArray *earlier;     /* change: the last one of each value before the selected time */
+    uint64_t limit;      /* see export_about */
+    bool lacks_rows;     /* because of this limit */
+    bool *reached_limit; /* see export_about */
+    map *places;         /* node and slot -> index in `earlier` + 1 */
     component_name names[STACK_MAX + 1]; /* the last one is empty, for `up` */
 } states;
 
@@ -27,6 +28,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     s->changes = about->without_state ? NULL : changes_new(w);
     s->window = about->window;
     s->limit = about->limit;
+    s->reached_limit = about->reached_limit;
     s->earlier = g_array_new(FALSE, FALSE, sizeof(change));
     s->places = map_new();
     for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
@@ -140,6 +142,9 @@ static void end(void *self, const world *w, const export_end *how)
     take_changes(s, found, count);
     if (s->window->from <= how->ended_at) {
         write_earlier(s);
+    }
+    if (s->lacks_rows && s->reached_limit) {
+        *s->reached_limit = true;
     }
     csv_cut(s->csv, s->changes == NULL ? "the states of the nodes were left out"
                     : export_cut(how)  ? export_cut(how)

@@ -33,7 +33,9 @@ typedef struct export_about {
     size_t expectation_count;
     const source_file *files; /* the scenario, then its data files */
     size_t file_count;
-    uint64_t limit;     /* bytes of the output, for an exporter that must know them; 0: not known */
+    uint64_t limit; /* bytes of the output, for an exporter that must know them; 0: not known */
+    bool *
+        reached_limit; /* NULL, or an exporter sets it if it leaves something out because of that */
     bool without_state; /* leave out the states of nodes */
     bool
         replaces_module; /* a module of the user has the name of one of dasim; a trace omits this */
