@@ -113,6 +113,7 @@ static bool find_segments(elf_file *e)
     e->segment_count = h->e_phnum;
     for (const ElfW(Phdr) *s = e->segments; s < e->segments + e->segment_count; s++) {
         if (s->p_type == PT_LOAD && !check_loaded(e, s, &end)) {
+            e->is_too_large = s->p_vaddr <= MEMORY_MAX && !fits(s->p_vaddr, s->p_memsz, MEMORY_MAX);
             return false;
         }
     }

@@ -19,6 +19,7 @@ typedef struct elf_file {
     uint32_t segment_count;
     const ElfW(Dyn) * dynamics; /* ends with DT_NULL */
     uint32_t symbol_count;      /* those that can be found by name are among them */
+    bool is_too_large;          /* elf_open() has failed for a segment of more than 1 GiB */
 } elf_file;
 
 /* Finds the parts above. False: the file is damaged, and the dynamic linker would read or write

@@ -467,7 +467,9 @@ bool inspect_module(const char *file, const void *bytes, size_t size, GError **e
     report r = {file, error, false};
     elf_file e;
     if (!elf_open(&e, bytes, size)) {
-        return refuse_damage(&r);
+        return e.is_too_large ? refuse(&r, "the file is damaged, or its variables have more than "
+                                           "1 GiB, which is the limit for a module")
+                              : refuse_damage(&r);
     }
     r.is_foreign = is_foreign(&e);
     r.foreign_at = elf_find(&e, "dasim_module") + offsetof(dasim_algorithm, foreign);
