@@ -258,12 +258,30 @@ static void set_latencies(const exploration *x, schedule *t)
     }
 }
 
+static const char *name_of(const exploration *x, const search_message *m)
+{
+    return x->config.stack[m->component].algorithm->messages[m->type].name;
+}
+
+/* A rule of a scenario counts the messages with its name, whichever component sends them. */
+static uint32_t nth_with_name(const exploration *x, const search_message *m)
+{
+    const search_message *original = search_original(&x->result, m);
+    uint32_t count = 0;
+    for (const search_message *each = &g_array_index(x->result.messages, search_message, 0);
+         each <= original; each++) {
+        count += !each->is_copy && each->from == m->from && each->to == m->to &&
+                 g_str_equal(name_of(x, each), name_of(x, m));
+    }
+    return count;
+}
+
 static void append_message(const exploration *x, const schedule *t, const search_message *m,
                            GString *out)
 {
-    const char *name = x->config.stack[m->component].algorithm->messages[m->type].name;
     const char *call = m->is_copy ? "duplicate" : m->is_lost ? "drop" : "delay";
-    g_string_append_printf(out, "    %s(\"%s\", nth(%u), ", call, name, m->nth);
+    g_string_append_printf(out, "    %s(\"%s\", nth(%u), ", call, name_of(x, m),
+                           nth_with_name(x, m));
     if (!m->is_lost) {
         write_quantity(out, DIMENSION_DURATION,
                        MAX(time_in_flight(x, t, *m) - t->latency[m->from][m->to], 0));
@@ -377,10 +395,14 @@ static bool owes_restart(const exploration *x, guint i)
     return !can_stay && next_restart(x, node, i) == x->result.steps->len;
 }
 
-/* Such a node starts again after the last step, never in its instant. */
+/* Such a node starts again after the last step, never in its instant. If that step is a timer, it
+ * can be late by the gaps that have put the earlier steps in order. */
 static int64_t late_restart_at(const exploration *x, const schedule *t)
 {
-    return schedule_end(x, t) + (t->gap == 0);
+    const guint count = x->result.steps->len;
+    const int64_t gaps = step_is_timer(step_at(x, count - 1)) ? count : 0;
+    const int64_t at = schedule_end(x, t) + (t->gap == 0);
+    return MAX(at, MIN(at + gaps * t->gap, t->at[count]));
 }
 
 /* A crash within step i. A time can select only the first event of an instant. */

@@ -63,6 +63,18 @@ static void append_text(const exploration *x, const record *r, GString *text)
     }
 }
 
+static bool has_namesake(const exploration *x, const search_message *m, const char *name)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < x->config.stack_size; i++) {
+        const dasim_message *each = x->config.stack[i].algorithm->messages;
+        for (; i != m->component && each && each->name; each++) {
+            has |= g_str_equal(each->name, name);
+        }
+    }
+    return has;
+}
+
 void explore_append_message(const exploration *x, const search_message *m, map *shown,
                             GString *text)
 {
@@ -72,7 +84,12 @@ void explore_append_message(const exploration *x, const search_message *m, map *
         *(uint64_t *)map_at(shown, type) = different_fields(x, m, &r);
     }
     const uint64_t fields = *(const uint64_t *)map_find(shown, type);
-    g_string_append(text, record_type_name(x->world, &r));
+    const char *name = record_type_name(x->world, &r);
+    component_name label;
+    if (has_namesake(x, m, name)) { /* as in a trace */
+        g_string_append_printf(text, "%s:", record_component_label(x->world, &r, &label));
+    }
+    g_string_append(text, name);
     if (fields != 0) {
         g_string_append_c(text, ' ');
         record_append_fields(x->world, &r, fields, text);
