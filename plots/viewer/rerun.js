@@ -222,6 +222,19 @@ async function whyOtherRun({ replacesModule, stack, status, records, digest }) {
     return isSame ? '' : 'its simulator makes another run: it has no modules of your own, and only its own version of dasim';
 }
 
+/* Why the page cannot repeat its run; '': it can. If the settings do not work as defaults in the text, they stay settings. */
+async function whyNotRepeated(about) {
+    const whyNot = async () => await whyNotRun(requestOf(versions.now)) || await whyOtherRun(about);
+    const reason = await whyNot(), [{ text }] = about.files;
+    if (reason === '' || versions.now.files[0].text === text) {
+        return reason;
+    }
+    startVersions({ ...versions.now, files: about.files.map((file) => ({ name: file.name, text: file.text })), settings: readSettings(about.settings) });
+    rerun.known[0].version = versions.now;
+    showText();
+    return whyNot();
+}
+
 async function startEditor() {
     const [run] = app.runs, { about } = run;
     if (app.runs.length > 1 || !about.files?.length || about.files[0].text === null) {
@@ -237,8 +250,7 @@ async function startEditor() {
     showText();
     scrollToCode();
     const tooLarge = about.files.find(({ text }) => text === null);
-    const reason = tooLarge ? `${tooLarge.name} is too large for it`
-        : await whyNotRun(requestOf(versions.now)) || await whyOtherRun(about);
+    const reason = tooLarge ? `${tooLarge.name} is too large for it` : await whyNotRepeated(about);
     if (reason === '') {
         const { textSeed = null, about: again } = await simulate(requestOf(versions.now, { maxRecords: 1, onlyVerdicts: true }));
         learnTopology(run, JSON.parse(again ?? '{}'));

@@ -257,7 +257,8 @@ static int make_param(lua_State *L)
     }
     static const char *const truths[] = {"true", "false", NULL};
     if (lua_type(L, 2) == LUA_TSTRING && g_strv_contains(truths, string_at(L, 2)) &&
-        !source_compares_text(&s->text, "true") && !source_compares_text(&s->text, "false")) {
+        source_makes_text(&s->text, string_at(L, 2)) && !source_compares_text(&s->text, "true") &&
+        !source_compares_text(&s->text, "false")) {
         fail_at(L, line_of_caller(L),
                 "the default \"%s\" of param() is a string, which is always true; write it without "
                 "quotation marks",

@@ -343,8 +343,11 @@ static char *lua_value(const char *setting, bool is_string, const source *file, 
     g_ascii_strtod(setting, &end);
     bool is_number = strpbrk(setting, "0123456789") && *end == '\0'; /* not "inf" */
     bool is_switch = strcmp(setting, "true") == 0 || strcmp(setting, "false") == 0;
-    if (!is_string && (is_number || is_switch)) {
-        return g_strdup(setting);
+    if (is_switch) { /* param() takes the default "false" for a mistake */
+        return g_strdup_printf(is_string ? "tostring(%s)" : "%s", setting);
+    }
+    if (!is_string && is_number) { /* Lua reads the digits of the smallest integer as a float */
+        return g_strdup(g_str_equal(setting, "-9223372036854775808") ? "math.mininteger" : setting);
     }
     GString *text = g_string_new(NULL);
     append_lua_string(text, setting);
@@ -391,6 +394,16 @@ static char *with_own_param(const char *text, const scenario_param *p)
     g_free(lines);
     g_free(value);
     return all;
+}
+
+/* Does the file also pass this name to param() through a function of its own? */
+static bool has_indirect_call(const char *text, const char *name)
+{
+    char *pattern = g_strdup_printf("(?<!param)(?<!\\s)\\s*\\(\\s*[\"']%s[\"']\\s*,", name);
+    const bool has = g_regex_match_simple("\\bparam\\s*\\(\\s*[A-Za-z_.]", text, 0, 0) &&
+                     g_regex_match_simple(pattern, text, 0, 0);
+    g_free(pattern);
+    return has;
 }
 
 /* --set preempt needs no param(). The scenario has accepted the value, so it is a plain word. */
@@ -445,7 +458,9 @@ char *draft_with_settings(const char *text, const GArray *params)
         if (!p->is_set) {
             continue;
         }
-        char *next = set_param(now, 0, p->name, p->value, &p->is_string);
+        char *next = has_indirect_call(text, p->name)
+                         ? NULL
+                         : set_param(now, 0, p->name, p->value, &p->is_string);
         next = next || !g_str_equal(p->name, "preempt") ? next : with_preempt(now, p->value);
         next = next ? next : with_own_param(now, p);
         g_free(now);

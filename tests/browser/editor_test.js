@@ -198,6 +198,16 @@ async function runsAreCompared(browser, name, run) {
     await page.close();
 }
 
+async function settingsStayIfTextRefuses(browser, name) {
+    const file = path.join(work, `refused-${name.split(',')[0]}.lua`);
+    fs.writeFileSync(file, `local acks = param("acks", "all")
+        return scenario { nodes = acks == "all" and 2 or 3, run = mutex.coordinator {}, workload = lock_clients { entries = 1 } }`);
+    const page = await openLive(browser, writePage(file, `${file}.html`, '--set', 'acks=false'));
+    await changesRun(page, async () => setText(page, (await shownText(page)).replace('entries = 1', 'entries = 2')));
+    equal(await page.evaluate('viewer.app.run.nodes'), 3, `${name}: a value of --set that cannot be a default stays a setting`);
+    await page.close();
+}
+
 async function computedDefaultsFollow(browser, name) {
     const file = path.join(work, `computed-${name.split(',')[0]}.lua`);
     fs.writeFileSync(file, `local n = param("n", 2)
@@ -373,7 +383,7 @@ async function longRunsStayWhole(browser, name) {
 }
 
 module.exports = {
-    longRunsStayWhole, otherRunIsNoticed, refusalsAreVisible, computedDefaultsFollow, seedsFollowText, deadSlidersClaimNothing, commandRepeatsRun,
+    longRunsStayWhole, otherRunIsNoticed, refusalsAreVisible, computedDefaultsFollow, settingsStayIfTextRefuses, seedsFollowText, deadSlidersClaimNothing, commandRepeatsRun,
     changedPastIsNamed, tracesGetTheirTopology,
     stripsFollowRanges, textIsEdited, algorithmIsEdited, dataFileIsEdited, slidersMove, clicksBreak, changesAreKept, runsAreCompared,
 };
