@@ -379,7 +379,7 @@ function explain(run, violation, index = violation.index) {
 }
 
 /* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named.
- * For an alternative, see withLongerFirst(), withLossFirst(), withLossBeside(), withDamageBeside(), withOtherCrash(), withRecovery() and withRecentBeside(). */
+ * For an alternative, see ORDER_RULES. */
 function otherCauses(reasons, best) {
     const alternative = best === reasons[0] ? reasons.filter(({ isAlternative }) => isAlternative) : [];
     const clock = reasons.find(({ kind }) => kind === 'clock'), all = reasons.filter((reason) => reason.kind === 'pause' || reason === clock);

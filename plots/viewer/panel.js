@@ -129,16 +129,17 @@ function slotValue(field, slot, state) {
     return formatValue(field, state.exact.get(slot) ?? state.values[slot]);
 }
 
-/* The number of values that are in use: another field of the same list can contain it. */
-function countInUse(run, field, state) {
+/* The number of values that are in use: another field of the same list can contain it. With `changed`, the number before the event. */
+function countInUse(run, field, state, changed = new Map()) {
     const length = field.used && run.fields.find((f) => f.name === field.used && f.component === field.component && f.isStable === field.isStable);
-    return length ? Math.min(field.count, state.values[length.slot]) : field.count;
+    return length ? Math.min(field.count, Number(changed.get(length.slot) ?? state.values[length.slot])) : field.count;
 }
 
 /* Long arrays: only the values that differ from 0. As in a scenario, a list begins at 1. */
 function fieldValue(run, field, state, changed) {
-    const valueOf = (slot) => changed.has(slot)
-        ? h('span.changed', h('del', formatValue(field, changed.get(slot))), slotValue(field, slot, state))
+    const firstNew = field.slot + (field.array ? countInUse(run, field, state, changed) : 1); /* a new entry has no old value */
+    const valueOf = (slot) => slot >= firstNew || changed.has(slot)
+        ? h('span.changed', slot < firstNew && h('del', formatValue(field, changed.get(slot))), slotValue(field, slot, state))
         : slotValue(field, slot, state);
     if (!field.array) {
         return valueOf(field.slot);

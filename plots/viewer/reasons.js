@@ -22,6 +22,7 @@
  * - A message whose fields name another resource or object does not count.
  * - One run cannot show whether a recovery or an unusual message is the cause, so the page names both.
  * - If two nodes have recovered, the page names both. The one that has lost its stable storage comes first.
+ * - A slow message that has arrived does not explain an endless wait while a fault lasts.
  * - If the best reason is old, the page also names a fault or a loss from just before the violation.
  * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
  * - A crash between the messages of a handler comes before a slow message, if the last one that was sent has led to the violation.
@@ -679,7 +680,7 @@ function withLossBeside(run, scene, reasons) {
 }
 
 /* An algorithm can survive a copy but not a change, or copies of only one type of message. The first other one gets `isAlternative`. */
-function withDamageBeside(run, reasons) {
+function withDamageBeside(run, scene, reasons) {
     const [best] = reasons, isDamage = ({ kind }) => kind === 'twice' || kind === 'changed';
     const differs = ({ kind, index }) => kind !== best.kind || run.whatOf[index] !== run.whatOf[best.index];
     const other = best && isDamage(best) && reasons.find((reason) => isDamage(reason) && reason.weight >= WEIGHTS.crash && differs(reason));
@@ -713,6 +714,26 @@ function withOtherCrash(run, scene, reasons) {
     const isWiped = ({ fault }) => lossOfStorage(run, fault) === 2, wiped = !isWiped(best) && others.find(isWiped);
     const [first, second] = wiped ? [wiped, best] : [best, others[0]];
     return second ? [first, { ...second, isAlternative: true }, ...reasons.filter((reason) => reason !== first && reason !== second)] : reasons;
+}
+
+/* If a timeout has followed a loss, the slow messages that had arrived before this loss come after it. The first one gets
+ * `isAlternative`, because a short delay can decide a race. */
+function withLossBeforeOldDelays(run, scene, reasons) {
+    const place = reasons.findIndex((reason) => reason.kind === 'dropped' && reason.index < scene.lastTimer && isLoss(run, scene, reason));
+    const isOld = ({ kind, m }) => kind === 'late' && run.messageEnd[m] >= 0 && run.messageEnd[m] <= reasons[place].index;
+    const ahead = reasons.slice(0, place + 1), [first, ...old] = ahead.filter(isOld);
+    return first ? [...ahead.filter((reason) => !isOld(reason)), { ...first, isAlternative: true }, ...old, ...reasons.slice(place + 1)] : reasons;
+}
+
+/* Leases and logs are made for partitions, so a pause, a clock or the loss of stable storage stands beside one. A slow node stands
+ * beside a wrong suspicion. The first such reason gets `isAlternative`. */
+function withFaultBeside(run, scene, reasons) {
+    const [best] = reasons, breaksMore = ({ kind, fault, weight }) =>
+        (kind === 'crash' ? !fault.lasts && lossOfStorage(run, fault) === 2 : ['pause', 'clock'].includes(kind) && weight >= WEIGHTS.crash);
+    const other = !best || best.weight >= WEIGHTS.named || scene.isLasting ? undefined
+        : ['partition', 'cut'].includes(best.kind) ? reasons.find(breaksMore)
+            : best.kind === 'suspicion' ? reasons.find(({ kind, m }) => kind === 'late' && slowReceiver(run, m) >= 0) : undefined;
+    return reasons.map((reason) => (reason === other ? { ...reason, isAlternative: true } : reason));
 }
 
 /* The run has probably survived an old reason. So a fault or a loss from just before the violation gets `isAlternative`.
@@ -759,13 +780,17 @@ function withNotedFaults(run, scene, reasons) {
     return [first, ...others.map((reason) => ({ ...reason, isAlternative: reason.weight > WEIGHTS.inFlight - 20 })), ...reasons.slice(1)];
 }
 
+/* Each rule gets the reasons in the order that the one before it has left. */
+const ORDER_RULES = [withPauseBeforeClock, withLossFirst, withLossBeforeOldDelays, withLongerFirst, withLossBeside, withDamageBeside,
+    withFaultBeside, withOtherCrash, withRecovery, withRecentBeside, withNotedFaults];
+
 /* The reasons of a violation, the best one first. */
 function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
-    const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
+    const isOutlasted = ({ kind, m }) => kind === 'late' && run.messageEnd[m] >= 0 && scene.isWaiting && lastingFaults(violation, '') !== '';
+    const sorted = [...oddMessages(run, scene).filter((reason) => !isOutlasted(reason)), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
-    const ordered = withDamageBeside(run, withLossBeside(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, withPauseBeforeClock(run, scene, sorted)))));
-    return withNotedFaults(run, scene, withRecentBeside(run, scene, withRecovery(run, scene, withOtherCrash(run, scene, ordered)))).slice(0, 8 * REASONS_MAX)
+    return ORDER_RULES.reduce((reasons, rule) => rule(run, scene, reasons), sorted).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i)
         .slice(0, REASONS_MAX);
