@@ -183,11 +183,24 @@ static bool can_leave_loop(const process_graph *g, const process *p)
            (p->body.awaits == AWAITS_ROOM && room_can_come(g, p));
 }
 
+/* Without messages, no other node can change the answers of a channel. */
+static bool has_messages(const world *w)
+{
+    const world_config *config = world_config_of(w);
+    bool has = false;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const dasim_message *messages = config->stack[i].algorithm->messages;
+        has |= messages && messages[0].name;
+    }
+    return has;
+}
+
 /* It waits for something that can also come without a process that continues now. */
 static bool has_future(const process_graph *g, const process *p)
 {
     bool is_open = p->body.awaits == AWAITS_RESOURCE || p->body.awaits == AWAITS_SERVICE ||
                    (waits_for_any(p) && p->blocked.scope == BLOCKED_BY_ANY);
+    is_open &= !(p->step == PROCESS_REPEATS && is_before_death(&p->body)) || has_messages(g->world);
     is_open &= !(g->lacks_room && p->body.serves && p->blocked.needs_room);
     return is_open && (g->ignores_pauses || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT)));
 }

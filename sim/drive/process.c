@@ -333,7 +333,7 @@ static uint64_t answer_immediately(const processes *self, world *w, uint32_t id,
     uint32_t node = process_node(self, s, id);
     switch (o->kind) {
     case OPERATION_UNLOCK:
-        s->processes[id].loop.only_sleeps = false;
+        s->processes[id].loop.sleep_lines = 0;
         process_has_changed(self, w, id);
         return process_unlock(self, w, id, o->object);
     case OPERATION_LEADER:

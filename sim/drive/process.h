@@ -168,6 +168,8 @@ typedef struct processes_config {
     /* The same without random draws: with other random numbers, the process can do something else.
      * NULL: the same as `position`. */
     uint64_t (*position_but_draws)(void *context, uint32_t process);
+    /* The line of its program at which the process stands. NULL: not known. */
+    int (*line)(void *context, uint32_t process);
     /* Is the process meant to go on for ever? NULL: none is. */
     bool (*serves)(void *context, uint32_t process);
     /* A workload whose clients can need servers, as servers can need them; NULL: none. */

@@ -86,8 +86,8 @@ typedef struct process_loop {
     process_orbit orbit;
     uint64_t trail;                 /* a checksum of the last 16 steps */
     uint64_t changes, node_changes; /* their counts before the first look */
-    last_change rests;              /* the first sleep after its last other step; `count` is 0 */
-    uint64_t only_sleeps;           /* since then */
+    uint64_t sleep_lines;           /* since its last other step: a bit for each line, modulo 64 */
+    last_change rests;              /* the last of these sleeps in a new line; `count` is 0 */
     last_change began;              /* the first look after the last step that was none */
     uint64_t has_looked;            /* since that step */
     uint64_t can_change;            /* the same as in a period, for the last step */

@@ -319,9 +319,13 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
     process_loop *l = &process_state_of(self, w)->processes[id].loop;
     process_reach reach = reach_of(o);
     last_change now = {world_now(w), world_records(w), 0};
-    if (reach == REACH_NOTHING) {
-        l->rests = l->only_sleeps ? l->rests : now;
+    if (reach == REACH_NOTHING) { /* sleeps in earlier lines can be no part of the loop */
+        const processes_config *c = &self->config;
+        const uint64_t line = UINT64_C(1) << (c->line ? c->line(c->context, id) : 0) % 64;
+        l->rests = l->sleep_lines & line ? l->rests : now;
+        l->sleep_lines |= line;
     } else {
+        l->sleep_lines = 0;
         l->began = l->has_looked ? l->began : now;
         l->has_looked = true;
     }
@@ -329,7 +333,6 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
         l->futile = o->kind == OPERATION_AWAIT ? l->futile : 0; /* its answer decides */
         l->without_room = 0;
     }
-    l->only_sleeps = reach == REACH_NOTHING;
     if (self->config.position == NULL) {
         return;
     }

@@ -197,9 +197,10 @@ static bool status_on_node(const session *s, uint32_t process, uint32_t node, pr
         scenario_process_node(s->scenario, process) != node) {
         return false;
     }
-    bool waits = out->step == PROCESS_REPEATS
-                     ? out->awaits != AWAITS_NOTHING
-                     : !out->has_timeout && !answer_can_be_overdue(s, node, out);
+    bool waits =
+        out->step == PROCESS_REPEATS
+            ? out->awaits != AWAITS_NOTHING || !scenario_process_serves(s->scenario, process)
+            : !out->has_timeout && !answer_can_be_overdue(s, node, out);
     out->step = waits && out->since < world_now(s->world) ? out->step : PROCESS_CONTINUES;
     return true;
 }

@@ -155,6 +155,11 @@ static uint64_t position_but_draws(void *context, uint32_t process)
     return scenario_process_position_but_draws(((session *)context)->scenario, process);
 }
 
+static int line_of(void *context, uint32_t process)
+{
+    return scenario_process_line(((session *)context)->scenario, process);
+}
+
 static bool serves(void *context, uint32_t process)
 {
     return scenario_process_serves(((session *)context)->scenario, process);
@@ -192,6 +197,7 @@ static void add_clients(session *s)
                                    .name = name_of,
                                    .position = position_of,
                                    .position_but_draws = position_but_draws,
+                                   .line = line_of,
                                    .serves = serves,
                                    .clients = can_be_served(of) ? s->load : NULL,
                                    .serving_time = of->settle / 4,

@@ -780,7 +780,7 @@ static const struct ending {
     {"a process that starts again has left its endless loop",
      MAIL ", faults = { at('500s', crash(1, { lasts = '1s' })) }",
      "process(1, { on_recover = true }, function(p) if p:now() < 1 * s then "
-     "while true do p:sleep('1s') end end for _ = 1, 5000 do p:sleep('1s') end end)",
+     "p:serve() while true do p:sleep('1s') end end for _ = 1, 5000 do p:sleep('1s') end end)",
      VERDICT_HOLDS, NULL},
     {"a process that starts again when the duration cuts a crash short",
      MAIL ", duration = '2ms', faults = { at('1ms', crash(1, { lasts = '1s' })) }",

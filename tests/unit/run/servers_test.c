@@ -914,6 +914,27 @@ Test (servers, timeouts_of_a_module_that_has_not_measured_time_cannot_end_a_loop
     outcome_clear(&o);
 }
 
+Test (servers, a_crash_does_not_hide_a_loop_on_a_variable_or_on_a_pipe) {
+    static const char *const loops[] =
+        {"local go = false while not go do p:sleep('1s') end",
+         "local r, w = p:pipe() while not p:read(r, 1, { timeout = '1s' }) do end"};
+    for (size_t i = 0; i < G_N_ELEMENTS(loops); i++) {
+        char *text = g_strdup_printf("return scenario { nodes = 1, run = channel.pipe {}, faults = "
+                                     "{ at('500s', crash(0)) }, processes = { " ON(0, "%s") "} }",
+                                     loops[i]);
+        outcome o = perform(text, 1, NULL);
+        expect_finding(&o, loops[i], VERDICT_INCONCLUSIVE, "until the crash of node 0");
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
+
+Test (servers, a_loop_that_only_sleeps_begins_after_the_sleeps_before_it) {
+    expect_verdict("preempt = false,",
+                   ON(0, "for i = 1, 3 do p:sleep('10s') end\nwhile true do p:sleep('1s') end"),
+                   VERDICT_VIOLATED, "from 30.0 s on");
+}
+
 Test (servers, a_short_settle_does_not_hide_a_cycle_of_resources) {
     outcome o = perform("local function work(a, b) return function(p) p:serve() p:lock(a) "
                         "p:sleep('10ms') p:lock(b) end end return scenario { nodes = 3, resources "
