@@ -532,7 +532,7 @@ static bool is_aftermath(const recovery *y, int64_t *timers)
            (y->origin < y->agreed.record || map_get(&y->aftermath, y->origin, timers));
 }
 
-/* Notes the messages that such a handler sends, and its own record, which is the cause of the timers
+/* Notes the messages that such a handler sends, and its own record: that is the cause of the timers
  * that it arms. Heartbeats repeat for ever, so a chain ends with its first new timer. */
 static void follow_aftermath(recovery *y, const record *r)
 {

@@ -206,11 +206,12 @@ static void check_words(lua_State *L, int line, const dasim_message *m, const sh
     }
 }
 
-/* Does the name of another member begin with that of this one, as `last_applied` does for `last`? */
-static bool is_prefix_of_other(const shape *fields, const shape *member)
+/* Does the name of another member begin like this one, as `last_applied` does for `last`? */
+static bool is_prefix_of_other(lua_State *L, const shape *fields, const shape *member)
 {
     const size_t size = strlen(member->name);
     bool is = false;
+    sandbox_charge(L, fields->count);
     for (uint32_t i = 0; i < fields->count && !is; i++) {
         const char *other = fields->parts[i].name;
         is = g_str_has_prefix(other, member->name) && other[size] == '_';
@@ -218,27 +219,35 @@ static bool is_prefix_of_other(const shape *fields, const shape *member)
     return is;
 }
 
+/* Pushes "(index {last_index}, term {last_term})" for the field `name`. */
+static void push_members(lua_State *L, const char *name, const shape *record)
+{
+    luaL_Buffer text;
+    luaL_buffinit(L, &text);
+    for (uint32_t i = 0; i < record->count; i++) {
+        const char *member = record->parts[i].name;
+        lua_pushfstring(L, "%s%s {%s_%s}", i == 0 ? "(" : ", ", member, name, member);
+        luaL_addvalue(&text);
+    }
+    luaL_addchar(&text, ')');
+    luaL_pushresult(&text);
+}
+
 /* For a page, {last} stands for all fields last_MEMBER. If not all of them belong to the record
- * `last`, its members take its place: "(index {last_index}, term {last_term})". */
+ * `last`, the text must name those that do. */
 static void spell_out_records(lua_State *L, dasim_message *m, const shape *fields)
 {
     for (uint32_t i = 0; m->help && i < fields->count; i++) {
         const shape *member = &fields->parts[i];
         const shape *entry = member->kind == SHAPE_LIST ? member->parts : member;
-        if (member->message || entry->kind != SHAPE_RECORD || !is_prefix_of_other(fields, member)) {
-            continue;
+        if (!member->message && entry->kind == SHAPE_RECORD &&
+            is_prefix_of_other(L, fields, member)) {
+            push_members(L, member->name, entry);
+            const char *members = string_at(L, -1);
+            luaL_gsub(L, m->help, lua_pushfstring(L, "{%s}", member->name), members);
+            m->help = script_keep(L, string_at(L, -1));
+            lua_pop(L, 3);
         }
-        lua_pushliteral(L, "(");
-        for (uint32_t k = 0; k < entry->count; k++) {
-            const char *name = entry->parts[k].name;
-            lua_pushfstring(L, "%s {%s_%s}%s", name, member->name, name,
-                            k + 1 < entry->count ? ", " : ")");
-            lua_concat(L, 2);
-        }
-        const char *members = lua_tostring(L, -1);
-        m->help = script_keep(L, luaL_gsub(L, m->help, lua_pushfstring(L, "{%s}", member->name),
-                                           members));
-        lua_pop(L, 3);
     }
 }
 

@@ -4,7 +4,8 @@ local link = algorithm {
   name = "link", provides = "plink", requests = { TX = {} }, indications = { RX = {} },
   messages = { DATA = {}, ACK = {} },
   on_request = { TX = function(me) me:send(1, "DATA") end },
-  on_message = { DATA = function(me) me:send(0, "ACK") me:indicate("RX") end, ACK = function() end },
+  on_message = { DATA = function(me) me:send(0, "ACK") me:indicate("RX") end,
+    ACK = function() end },
 }
 local app = algorithm {
   name = "app", provides = "bank", uses = { "plink" }, requests = { PAY = {} },
@@ -17,5 +18,6 @@ property("told", "the payer learns of a payment", function(run)
   if run.nodes[1].paid and not run.nodes[0].acked then return "node 0 does not know" end
 end)
 return scenario {
-  nodes = 2, run = app { plink = link {} }, duration = "100ms", faults = { at("1ms", request(0, "PAY")) },
+  nodes = 2, run = app { plink = link {} }, duration = "100ms",
+  faults = { at("1ms", request(0, "PAY")) },
 }
