@@ -220,12 +220,12 @@ static bool is_prefix_of_other(lua_State *L, const shape *fields, const shape *m
 }
 
 /* Pushes "(index {last_index}, term {last_term})" for the field `name`. */
-static void push_members(lua_State *L, const char *name, const shape *record)
+static void push_members(lua_State *L, const char *name, const shape *whole)
 {
     luaL_Buffer text;
     luaL_buffinit(L, &text);
-    for (uint32_t i = 0; i < record->count; i++) {
-        const char *member = record->parts[i].name;
+    for (uint32_t i = 0; i < whole->count; i++) {
+        const char *member = whole->parts[i].name;
         lua_pushfstring(L, "%s%s {%s_%s}", i == 0 ? "(" : ", ", member, name, member);
         luaL_addvalue(&text);
     }

@@ -2,8 +2,9 @@
 local a = algorithm { name = "detect", provides = "detection", requests = { START = {} },
   indications = { ANNOUNCE = {} },
   messages = { JOB = "job", BYE = "bye" }, state = { done = false },
-  on_request = { START = function(me) me:send(1, "JOB") me:indicate("ANNOUNCE") me:arm("bye",
-    "500ms") end },
+  on_request = { START = function(me)
+    me:send(1, "JOB") me:indicate("ANNOUNCE") me:arm("bye", "500ms")
+  end },
   on_timer = { bye = function(me) me:send(1, "BYE") end },
   on_message = { JOB = function(me) me.done = true end, BYE = function() end } }
 property("termination", "nobody has announced too early at the end of the run", function(run)
