@@ -458,7 +458,7 @@ static void append_lock_search(const exploration *x, const lock_search *l, GStri
             separator = " and ";
         }
     }
-    const char *limit = search_limit(l->extent.end);
+    const char *limit = explore_limit_of(x, l->extent.end);
     g_string_append_printf(text, ", %.1f s%s%s\n", l->extent.seconds, limit ? "; " : "",
                            limit ? limit : "");
 }

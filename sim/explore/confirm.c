@@ -161,7 +161,9 @@ static char *repeat_violation(exploration *x, catalogue *modules)
             words = confirm_run_in_lockstep(x, modules, violated ? violated : confirm_a_failure);
         }
         if (ends) {
-            confirm_keep_reason(x, reason);
+            char *of_other = reason ? g_strconcat("In another run, ", reason, NULL) : NULL;
+            confirm_keep_reason(x, of_other);
+            g_free(of_other);
         }
         g_strlcpy(x->witness, words ? words : "", sizeof x->witness);
         if (words || (needs_run && !x->doubt[0])) {

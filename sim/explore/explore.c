@@ -418,12 +418,17 @@ static bool search_locks(exploration *x, GError **error)
     return fine;
 }
 
+const char *explore_limit_of(const exploration *x, search_end end)
+{
+    return end == SEARCH_MEMORY && x->has_little_memory
+               ? "the memory that this process may have is nearly used up"
+               : search_limit(end);
+}
+
 /* Names a variable without which the search could have come to its end, or why it was slow. */
 static void explain_limit(exploration *x)
 {
-    const char *limit = x->result.end == SEARCH_MEMORY && x->has_little_memory
-                            ? "the memory that this process may have is nearly used up"
-                            : search_limit(x->result.end);
+    const char *limit = explore_limit_of(x, x->result.end);
     char *counter =
         limit && x->options.processes ? process_steps_counter(x->options.processes) : NULL;
     if (counter == NULL && x->result.end == SEARCH_TIMEOUT && x->options.processes) {

@@ -128,6 +128,8 @@ void explore_clear(exploration *x);
 explore_verdict explore_verdict_of(const exploration *x);
 /* Why a search has ended too early; NULL: it has not. */
 const char *search_limit(search_end end);
+/* The same, but it knows if the limit of the process was lower than --memory. */
+const char *explore_limit_of(const exploration *x, search_end end);
 const char *explore_limit(const exploration *x);
 
 /* Does an algorithm have `accepts`? */

@@ -200,6 +200,9 @@ void instant_go_on(successors *s, uint32_t node)
     }
     s->is_patient = true;
     for (uint32_t i = 0; i < s->row.n && !is_over(s); i++) {
+        if (splits) {
+            successors_fail_in_instant(s, i, !has_begun);
+        }
         const node_view *v = node_steps_view(s->nodes, s->row.numbers[i]);
         if (!v->is_up || v->is_paused) {
             continue;

@@ -7,6 +7,7 @@
  * that has sent them. Then they arrive in this step, and there are no such states.
  *
  * With `sees_nodes`, they always wait, each of them is a step, and other nodes make steps, too.
+ * Any node can then crash, also within a step, or start again, and messages can fail.
  */
 #ifndef DASIM_EXPLORE_INSTANTS_H
 #define DASIM_EXPLORE_INSTANTS_H

@@ -361,6 +361,12 @@ static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32
     }
 }
 
+/* Do messages of a node to itself wait, while all nodes make steps and can crash in them? */
+static bool is_within_split_instant(const successors *s)
+{
+    return s->options->sees_nodes && s->tried == 0 && instant_node(s) < s->row.n;
+}
+
 /* All possible results of an input of the node. If the input is a message, `rest` is what remains
  * of the channel at `place`. If it is a call of the process at `place`, the process is then
  * `rest`. If it is a fault, `rest` contains the faults that are left. */
@@ -370,7 +376,7 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
     bool has_own = false, waits = node_steps_view(s->nodes, s->row.numbers[s->node])->has_own;
     if (s->is_patient) {
         take_patiently(s, input, place, rest);
-        if (s->tried == 2 && can_crash_in(s, input)) {
+        if ((s->tried == 2 || is_within_split_instant(s)) && can_crash_in(s, input)) {
             crash_within(s, input, place, rest);
         }
         return;
@@ -442,8 +448,10 @@ static void step_message(successors *s, uint32_t place, uint32_t position, uint3
         finish_step(s, message, FATE_ARRIVES, 0);
     }
     const bool can_fail = is_left(s, LOSSES) || is_left(s, DUPLICATES);
-    /* Within an instant, faults have happened before: see fail_messages_early(). */
-    if (can_fail && !s->is_patient && s->tried == 0 && instant_node(s) == s->row.n) {
+    /* Within an instant of one node, faults have happened before: see fail_messages_early(). But if
+     * all nodes make steps, the message itself can be from this instant. */
+    if (can_fail && (is_within_split_instant(s) ||
+                     (!s->is_patient && s->tried == 0 && instant_node(s) == s->row.n))) {
         fail_message(s, place, position, message);
     }
 }
@@ -594,6 +602,20 @@ void successors_step_patiently(successors *s, uint32_t node, uint32_t input)
 {
     s->node = s->from = node;
     take_patiently(s, input, 0, 0);
+    if (is_within_split_instant(s) && can_crash_in(s, input)) {
+        crash_within(s, input, 0, 0);
+    }
+}
+
+void successors_fail_in_instant(successors *s, uint32_t node, bool can_start)
+{
+    const node_view v = *node_steps_view(s->nodes, s->row.numbers[node]);
+    s->node = s->from = node;
+    if (v.is_up && can_crash(s, node, INPUT_CRASH)) {
+        take_patiently(s, INPUT_CRASH, row_faults(&s->row), left_after(s, CRASHES));
+    } else if (can_start && can_restart(s, node, &v)) {
+        take_input(s, INPUT_RESTART, row_faults(&s->row), left_after(s, RESTARTS));
+    }
 }
 
 /* Nothing can reach the node before it starts, so the order of its own messages always matters. */

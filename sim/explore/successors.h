@@ -53,6 +53,9 @@ void successors_start_node(successors *s, uint32_t state, uint32_t node);
 void successors_step_running(successors *s, uint32_t node);
 /* The node handles an input that is no message; its messages to itself wait afterwards. */
 void successors_step_patiently(successors *s, uint32_t node, uint32_t input);
+/* The node crashes, or starts again, while messages of some node to itself wait. `is_patient` must
+ * be set. */
+void successors_fail_in_instant(successors *s, uint32_t node, bool can_start);
 
 /* The last number of the first row. */
 uint32_t successors_faults(const search_options *o);
