@@ -27,7 +27,8 @@ enum {
     HAS_WORKERS = 2,     /* starts other processes of dasim, and stops them */
     CONFINES_ITSELF = 4, /* needs a helper first; calls cli_confine_reading() */
     WRITES_PAGE = 8,     /* an HTML page, whatever its options are */
-    WRITES_LATE = 16     /* a helper writes its output; late_output_begin() adds this */
+    WRITES_LATE = 16,    /* a helper writes its output; late_output_begin() adds this */
+    TAKES_NAMES = 32     /* its arguments are no files, so it may not read their folders */
 };
 
 typedef struct command {

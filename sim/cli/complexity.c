@@ -70,6 +70,10 @@ static bool take_output(const task *t)
         complain("-o is '%s', but the name must end with .svg", name);
         return false;
     }
+    if (name && (g_str_equal(name, ".svg") || g_str_has_suffix(name, "/.svg"))) {
+        complain("-o is '%s', but there must be a name before .svg", name);
+        return false;
+    }
     char *base = g_path_get_basename(name ? name : ""), *visible = visible_text(base);
     bool is_plain = g_str_equal(base, visible);
     if (!is_plain) { /* the script contains the name of its data */
@@ -225,7 +229,7 @@ static int measure_confined(task *t)
         cli_prints_before_files();
     }
     t->status = EXIT_AS_EXPECTED;
-    cli_confine_reading(t->arguments, command_complexity.access | WRITES_LATE, NULL);
+    cli_confine_reading(t->arguments, command_complexity.access, NULL);
     measure_all(t);
     return t->status;
 }
@@ -285,6 +289,6 @@ const command command_complexity = {
         "election          the message NAME of the metric \"NAME messages if ...\"\n"
         "failure detector  parameter interval\n"
         "memory            parameters manager, acknowledge, sequencer and at",
-    .access = CONFINES_ITSELF,
+    .access = CONFINES_ITSELF | WRITES_LATE | TAKES_NAMES,
     .run = run,
 };

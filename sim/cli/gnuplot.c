@@ -47,11 +47,11 @@ static char *file_name(const figure *f, const char *extension)
 int gnuplot_refuse_special(const char *file)
 {
     if (g_file_test(file, G_FILE_TEST_IS_SYMLINK)) {
-        complain("%s is a link; dasim plot does not write through links", file);
+        complain("%s is a link; dasim does not write figures through links", file);
         return EXIT_FILE;
     }
     if (cli_is_special(file) && !g_file_test(file, G_FILE_TEST_IS_DIR)) {
-        complain("%s is a pipe or a device; dasim plot writes figures only to regular files", file);
+        complain("%s is a pipe or a device; dasim writes figures only to regular files", file);
         return EXIT_FILE;
     }
     return EXIT_AS_EXPECTED;

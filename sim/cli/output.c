@@ -205,7 +205,8 @@ void cli_confine_reading(const arguments *a, unsigned access, const char *folder
         !(access & HAS_WORKERS)) {
         memory_watch_prepare();
     }
-    char **readable = scenario_folders((char *const *)a->words->pdata, a->words->len, modules);
+    const guint files = access & TAKES_NAMES ? 0 : a->words->len;
+    char **readable = scenario_folders((char *const *)a->words->pdata, files, modules);
     GPtrArray *writable = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; !(access & WRITES_LATE) && i < a->names->len; i++) {
         static const char *const outputs[] = {"trace", "json", "out", NULL};
@@ -636,8 +637,9 @@ void cli_raise_again(void)
 {
     int number = cli_signal == SIGXCPU && is_complete ? 0 : cli_signal;
     if (number == SIGXCPU) { /* nobody has sent it, so the user needs the reason */
-        complain("little of the processor time that \"ulimit -t\" allows is left, so the command "
-                 "ends with the signal SIGXCPU");
+        complain(
+            "the rest of the processor time that \"ulimit -t\" allows was kept for writing the "
+            "results, so the command ends with the signal SIGXCPU");
     }
     if (number != 0 && number != SIGPROF) { /* a limit of dasim itself is no signal */
         cli_finish();

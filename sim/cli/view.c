@@ -230,7 +230,9 @@ const command command_view = {
         "FILE is a trace, or a scenario, which is run first. The page is written to a temporary\n"
         "file; its name is printed, and the browser of the desktop opens it, if there is one. For\n"
         "two files, the page shows where their runs begin to differ. Of --lessons, only the first\n"
-        "is run here; errors in the runs of the others appear in the page.",
+        "is run here; errors in the runs of the others appear in the page.\n\n"
+        "The exit status is about the page, not about the run: it is 0 even if the page shows a\n"
+        "violation, the crash of a module, or a run that has reached its `events`.",
     .access = CONFINES_ITSELF | WRITES_PAGE,
     .run = run,
 };

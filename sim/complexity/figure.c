@@ -11,13 +11,16 @@ static bool is_extreme(const dasim_cost *cost)
     return g_str_equal(cost->when, "best") || g_str_equal(cost->when, "worst");
 }
 
-/* Counts the values, measured or published, that a logarithmic axis can show. */
-static guint count_positive(const cost_row *row)
+/* Counts the values, measured or published, that a logarithmic axis can show, or else the zeros. */
+static guint count_values(const cost_row *row, bool are_positive)
 {
     guint count = 0;
     for (guint i = 0; i < row->points->len; i++) {
         const cost_point *point = &g_array_index(row->points, cost_point, i);
-        count += (point->measured > 0) + (point->formula > 0);
+        if (point->finding != COST_FAILED) {
+            count +=
+                ((point->measured > 0) == are_positive) + ((point->formula > 0) == are_positive);
+        }
     }
     return count;
 }
@@ -38,7 +41,7 @@ static void append_series(const complexity *c, const cost_row *row, guint number
         g_string_append_printf(title, ", %s", load);
     }
     g_string_append_printf(title, ": %s%s", row->cost->formula,
-                           count_positive(row) < 2 * row->points->len ? " (0 is not drawn)" : "");
+                           count_values(row, false) > 0 ? " (0 is not drawn)" : "");
     g_string_append_printf(script,
                            "%s \\\n  data using 6:(%s ? $11 : NaN) with lines dashtype 2 "
                            "linewidth thick(1.5) linecolor rgb colour(%u) notitle, \\\n"
@@ -67,7 +70,7 @@ static void append_panel(const complexity *c, bool is_time, GString *script)
         const cost_row *row = c->rows->pdata[i];
         if (row->is_time == is_time && row->points->len > 0) {
             append_series(c, row, ++number, series);
-            positive += count_positive(row);
+            positive += count_values(row, true);
         }
     }
     if (number > 0) { /* without any value, gnuplot finds no ranges */

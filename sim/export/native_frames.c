@@ -135,7 +135,10 @@ static bool read_file(frames *f, const char *file, GError **error)
     if (f->file == NULL) {
         bool is_missing = g_error_matches(why, G_FILE_ERROR, G_FILE_ERROR_NOENT);
         g_set_error(error, NATIVE_ERROR, NATIVE_ERROR_UNREADABLE, "%s: %s", file,
-                    is_missing ? "no such file" : why->message);
+                    is_missing ? "no such file"
+                    : g_error_matches(why, G_FILE_ERROR, G_FILE_ERROR_NOMEM)
+                        ? "it needs more memory than this process may have"
+                        : why->message);
         g_error_free(why);
     }
     return f->file != NULL;

@@ -35,7 +35,8 @@ static void entry_free(gpointer data)
     g_free(e);
 }
 
-/* Adds a folder, and the folders in it, which sort modules by their service. */
+/* Adds a folder, and the folders in it, which sort modules by their service. Modules may read these
+ * folders, so a link does not count: the author of a module could let it lead anywhere. */
 static void add_folder(GPtrArray *folders, const char *folder)
 {
     g_ptr_array_add(folders, g_strdup(folder));
@@ -44,7 +45,8 @@ static void add_folder(GPtrArray *folders, const char *folder)
     const char *name;
     while (dir && (name = g_dir_read_name(dir)) != NULL) {
         char *below = g_build_filename(folder, name, NULL);
-        if (vet_is_name(name) && g_file_test(below, G_FILE_TEST_IS_DIR)) {
+        if (vet_is_name(name) && g_file_test(below, G_FILE_TEST_IS_DIR) &&
+            !g_file_test(below, G_FILE_TEST_IS_SYMLINK)) {
             g_ptr_array_add(inner, below);
         } else {
             g_free(below);
@@ -366,6 +368,7 @@ const char *const *catalogue_path(const catalogue *c)
     return (const char *const *)c->path;
 }
 
+/* A module may not read other files through a link that only has the name of a module. */
 static void append_links(const char *folder, GPtrArray *files)
 {
     DIR *dir = opendir(folder);
@@ -373,7 +376,11 @@ static void append_links(const char *folder, GPtrArray *files)
     while (dir && (file = readdir(dir)) != NULL) {
         bool is_link = file->d_type == DT_LNK || file->d_type == DT_UNKNOWN;
         if (is_link && g_str_has_suffix(file->d_name, ".so")) {
-            g_ptr_array_add(files, g_build_filename(folder, file->d_name, NULL));
+            char *path = g_build_filename(folder, file->d_name, NULL);
+            if (plugin_is_shared_object(path)) {
+                g_ptr_array_add(files, g_steal_pointer(&path));
+            }
+            g_free(path);
         }
     }
     if (dir) {

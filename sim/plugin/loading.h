@@ -19,6 +19,7 @@
 #include <stddef.h>
 
 bool plugin_check_file(const char *file, GError **error);
+bool plugin_is_shared_object(const char *file); /* looks only at its header */
 
 typedef struct trial_case {
     const char *file;

@@ -101,6 +101,18 @@ bool plugin_check_file(const char *file, GError **error)
     return good;
 }
 
+bool plugin_is_shared_object(const char *file)
+{
+    plugin_error code;
+    uint64_t size;
+    int fd = open(file, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    bool is = check_kind(fd, &size, &code) == NULL;
+    if (fd >= 0) {
+        close(fd);
+    }
+    return is;
+}
+
 GModule *plugin_open(const char *file)
 {
     char *path = strchr(file, '/') ? g_strdup(file) : g_strconcat("./", file, NULL);

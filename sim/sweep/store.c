@@ -154,7 +154,8 @@ void store_set_error(store *s, GError **error)
     GError *new =
         g_error_new(STORE_ERROR, STORE_ERROR_FILE, "%s: %s%s", s->file, refusal ? refusal : reason,
                     is_full && s->has_new_runs
-                        ? "; finished runs are stored, run the same command again to continue"
+                        ? "; finished runs are stored, also in its -wal file, which must stay "
+                          "beside it; run the same command again to continue"
                         : "");
     g_free(refusal);
     if (s->in_transaction) {
