@@ -69,8 +69,9 @@ typedef struct watch {
     int64_t needed_until;  /* the last time at which a client has waited */
     int64_t idle_since, idle_until; /* the last period in which no client has waited */
     int64_t requested_at; /* the first request after it; later than its end if that was delayed */
-    GArray *open;         /* fault */
-    GArray *unconfirmed;  /* closed_fault */
+    int64_t outage_from, outage_until; /* the period without answers that had the last repair */
+    GArray *open;                      /* fault */
+    GArray *unconfirmed;               /* closed_fault */
 } watch;
 
 /* What the watches have found out about a fault. */
@@ -373,16 +374,23 @@ static void confirm_faults(recovery *y, watch *v, uint64_t before)
 }
 
 /* The wait since `stalled_since` ends with this answer. In later trials, a client that is cut off
- * can wait all the time, so only the wait of the answered node counts. */
+ * can wait all the time, so only the wait of the answered node counts. After a repair, the new
+ * request of a node that has returned can be answered first; that shortens no other wait. */
 static void count_wait(const recovery *y, watch *v, const record *r)
 {
-    const int64_t own = MAX(v->stalled_since, y->of_node[r->node].request.at);
+    if (y->has_repair) {
+        v->outage_from = v->stalled_since;
+        v->outage_until = r->at;
+    }
+    const int64_t requested_at = y->of_node[r->node].request.at;
+    const int64_t own = MAX(r->at - MAX(v->stalled_since, requested_at),
+                            v->outage_until - MAX(v->outage_from, requested_at));
     for (guint i = 0; i < v->unconfirmed->len; i++) {
         closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
         if (closed->answers < y->nodes) {
             closed->took = MAX(closed->took, r->at - v->stalled_since);
         } else if (is_on_trial(y, closed) && y->since_answer != CAUSE_OTHER_LOSS) {
-            closed->took = MAX(closed->took, r->at - own);
+            closed->took = MAX(closed->took, own);
         }
     }
 }

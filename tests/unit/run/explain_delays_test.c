@@ -443,3 +443,13 @@ Test (explain_delays, a_run_that_is_blocked_in_its_warm_up_shows_the_metrics_tha
     expect_words(LOCK("lamport {}, warm_up = '300ms'", "drop('REQUEST', each())"),
                  "3 long waits from before `warm_up`", true);
 }
+
+Test (explain_delays, the_first_access_of_a_node_that_returns_does_not_hide_a_standstill) {
+    expect_words(
+        "return scenario { nodes = 3, objects = 2, run = memory.write_invalidate {}, "
+        "workload = programs { [0] = { wait('130ms'), write(1, 2) }, [1] = { wait('110ms'), "
+        "read(1), write(1, 1), wait('84ms'), write(0, 4) }, [2] = { read(0), wait('150ms'), "
+        "read(1) } }, faults = { at('100ms', pause(2, { lasts = '1s' })) }, "
+        "links = { link(0, 1, { latency = '2ms' }) } }",
+        "time to recover 902 ms", true);
+}
