@@ -435,10 +435,10 @@ function makeExplanation(run, violation) {
     const [best, others] = causesOf(run, violation, own), lasting = lastingFaults(violation, happened.text);
     const isQuoted = best?.number !== undefined, reasons = isQuoted ? [best, ...own] : own;
     const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
-    const isGuess = isAtEnd || best?.number === 0;
     const isLater = !isSafety(violation) && best !== undefined && (isQuoted
         ? best.number > run.number[violation.index]
         : timeOfReason(run, best) > run.at[violation.index]);
+    const isGuess = isAtEnd || best?.number === 0 || (isLater && !isAboutWait(violation)); /* a property() need not be about a wait */
     const canLackCause = (best !== undefined || !isDeadlock) && !violation.cause && run.number[violation.index] > violation.index + 1;
     return { violation, isLater, isGuess, canLackCause, what: happened.text, whatAtEnd: happened.textAtEnd,
         because: happened.because ?? '',

@@ -506,7 +506,9 @@ blocked_call blockers_of(blocker_sets *sets, uint32_t node, uint32_t component, 
     out.is_of_server =
         c->op == DASIM_ACCEPT || (c->op == DASIM_SELECT && !out.needs_room) ||
         (c->op == DASIM_INPUT && (c->call.descriptor < 0 || c->call.flags & DASIM_CALL_ADDRESS));
-    out.reads_datagram = c->op == DASIM_INPUT && (c->call.flags & DASIM_CALL_ADDRESS);
+    /* Pipes and streams have an `end`. */
+    out.reads_datagram = c->op == DASIM_INPUT && (c->call.flags & DASIM_CALL_ADDRESS ||
+                                                  (c->call.descriptor >= 0 && end == NULL));
     out.reads_socket =
         c->op == DASIM_INPUT && !out.is_of_server && (end == NULL || end->users == USERS_ANY);
     out.streams = c->op == DASIM_OPEN ? NULL : g_array_new(FALSE, FALSE, sizeof(open_end));

@@ -75,7 +75,7 @@ typedef struct blocked_call {
     bool is_internal;    /* the listed processes use the object only among themselves */
     uint64_t semaphore;  /* for which it waits, if a listed process has taken or posted it; or 0 */
     bool reads_socket;   /* it waits for data from one peer, perhaps for an answer */
-    bool reads_datagram; /* it waits in p:receive_from() */
+    bool reads_datagram; /* it waits in p:receive_from(), or at a socket for datagrams */
     GArray *streams;     /* open_end: it waits only for these connections; NULL: for more */
     bool needs_room;     /* see dasim_needs_room() */
     uint64_t released;   /* a record: the process has last released this lock; 0: never */

@@ -291,9 +291,9 @@ static bool name_fault(const process_graph *g, const world *w, GString *text)
 {
     for (guint i = 0; i < g->processes->len; i++) {
         const process *p = process_at(g, i);
-        bool is_of_stream = !p->blocked.is_of_server && p->blocked.scope == BLOCKED_BY_ANY;
-        if (p->is_stuck && p->body.awaits == AWAITS_ANSWER &&
-            (p->blocked.is_of_server || is_of_stream) &&
+        const bool is_of_message = p->blocked.is_of_server || p->blocked.reads_datagram;
+        const bool is_of_stream = !is_of_message && p->blocked.scope == BLOCKED_BY_ANY;
+        if (p->is_stuck && p->body.awaits == AWAITS_ANSWER && (is_of_message || is_of_stream) &&
             setbacks_name_lost(g->setbacks, w, p->node, p->body.object, is_of_stream, text)) {
             return true;
         }

@@ -227,6 +227,13 @@ static bool can_return_word(origin call)
             (origin_instruction(call).b == 3 || origin_instruction(call).b == 4));
 }
 
+/* The first result of p:available(d) is true even for 0, and that of p:error(s) is always nil. */
+static bool is_useless_condition(origin call)
+{
+    return can_return_word(call) || flow_object_of_call(call, "available").in ||
+           flow_object_of_call(call, "error").in;
+}
+
 /* Instruction n uses the register `value` as a condition. */
 static void read_test(const input *in, const body *b, size_t n, uint32_t value)
 {
@@ -238,7 +245,8 @@ static void read_test(const input *in, const body *b, size_t n, uint32_t value)
         in->report(in->context,
                    &(fact){is_arithmetic ? FACT_TESTS_ARITHMETIC : FACT_TESTS_NUMBER, b->lines[n]});
     }
-    if (can_return_word(from) && is_written_out(b, n, value, from) && flow_decides_alone(b, n)) {
+    if (is_useless_condition(from) && is_written_out(b, n, value, from) &&
+        flow_decides_alone(b, n)) {
         read_compared_type(in, b, n, value,
                            (fact){.line = b->lines[n], .with = COMPARED_AS_CONDITION}, from,
                            (text){.size = 0});

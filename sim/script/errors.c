@@ -240,6 +240,11 @@ void fail_value(lua_State *L, int index, const location *p, const char *hint, co
     vsnprintf(expected, sizeof expected, format, arguments);
     va_end(arguments);
     location_words(p, words);
+    /* A process or a handler often passes on the result of a call that has failed. */
+    if (lua_isnil(L, index) && g_str_has_prefix(words, "argument ") && strchr(words, ':')) {
+        fail_at(L, location_line(L, p), "%s is nil or missing, but must be %s%s", words, expected,
+                hint);
+    }
     if (lua_isnoneornil(L, index)) {
         fail_at(L, location_line(L, p), "%s is missing; it must be %s%s", words, expected, hint);
     }

@@ -332,6 +332,11 @@ static void check_test_as_in_c(lua_State *L, const fact *f)
         (!source_mentions(&s->text, "false") || reads_only_words(s))) {
         words = "never returns true or false; compare a word with a number, such as 0 or 1, and "
                 "test for an error with == nil";
+    } else if (strcmp(f->name, "error") == 0) {
+        words = "always returns nil first; the pending error is its second result, as in "
+                "local _, reason = p:error(s)";
+    } else if (f->with == COMPARED_AS_CONDITION && strcmp(f->name, "available") == 0) {
+        words = "returns a number, and in Lua, 0 is true, too; compare it with a number";
     } else if (f->with == COMPARED_AS_CONDITION && reads_only_words(s)) {
         words = "returns a word, and in Lua, 0 is true, too; compare it with a number, and test "
                 "for an error with == nil";

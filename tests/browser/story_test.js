@@ -102,6 +102,7 @@ const CAUSES = {
     jitter_and_full_disk: /never ends\. At the end of the run, node 2 still cannot write to its disk\.$/,
     wiped_follower: /Before that, node 2 crashed at 500 ms /,
     slow_leader: /Another possible cause: node 3, the leader, became slow at 1\.00 s/,
+    crash_after_wrong_value: /^Node 1 has learnt it\. A possible cause: node 1 crashed/,
     two_times: /^Node 0 hears at 1\.00 ms, node 1 at 2\.00 ms\./,
     cut_and_pauses: /Before that, node 1 was paused from 1\.00 s on\. Other possible causes: node 2 was paused at 1\.00 s; the link/,
     late_copy: /^The accesses of nodes 0, 1 and 3 to the memory never end\. [^.]*ASK_READ /,

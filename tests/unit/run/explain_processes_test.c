@@ -550,6 +550,15 @@ Test (explain_processes, readers_that_overlap_can_still_let_a_writer_in) {
     expect_words(READERS("duration = '100s'"), "every_process_ends holds", true);
 }
 
+Test (explain_processes, a_lost_datagram_is_also_a_cause_for_a_wait_in_read) {
+    expect_words("local function open(p) local d = p:socket('internet', 'datagram') p:bind(d, 7) "
+                 "return d end return scenario { nodes = 2, faults = { drop('DATAGRAM', nth(1)) }, "
+                 "run = channel.socket { transport = transport.sliding_window {} }, processes = { "
+                 "process(0, function(p) p:send_to(open(p), 1, 7, 'x') end), "
+                 "process(1, function(p) p:read(open(p)) end) } }",
+                 "possible cause: the DATAGRAM from node 0 to node 1 was lost", true);
+}
+
 Test (explain_processes, a_short_settle_does_not_hide_servers_that_wait_for_room) {
     expect_words("local function write(p, s) while true do p:write(s, ('x'):rep(30000)) end end "
                  "local function open(p) p:serve() return p:socket('internet', 'stream') end "
