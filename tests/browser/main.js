@@ -117,6 +117,7 @@ const GROUPS = {
     ...Object.fromEntries(Object.keys(SCENARIOS).map((name) =>
         [`reading ${name}`, { test: (browser, words) => readOne(browser, words, runOf(name)) }])),
     words: { test: wordsAreFilledIn },
+    'new entries': { test: reading.newEntriesHaveNoOldValue, only: 'chromium' },
     ...Object.fromEntries(Object.entries(editor).map(([name, test]) => [`editor ${name}`, { test: (browser, words) =>
         test(browser, words, once(`edited ${name}`, () => record(name, ...EDITED[name] ?? EDITED.others))) }])),
     ...Object.fromEntries(Object.entries({ ...lua, ...story, ...claims, ...stage, ...worker }).map(([name, test]) => [`text ${name}`, { test, only: 'chromium' }])), /* without a browser */

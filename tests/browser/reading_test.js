@@ -1,8 +1,11 @@
 /* The page shows what happened: counts, states, clocks, causes, what is found. */
 'use strict';
 
-const { selected } = require('./browser');
-const { vectorClocks, pastCount, isEvent } = require('./truth');
+const fs = require('fs');
+const path = require('path');
+
+const { open, selected } = require('./browser');
+const { vectorClocks, pastCount, isEvent, work, writePage } = require('./truth');
 const { claim, equal } = require('./tap');
 
 function countKinds(records) {
@@ -67,6 +70,22 @@ async function wordsAreFilledIn(page, name, run) {
     }
     equal(found, received.map((r) => `n${r.body.node} ${r.type === 'ELECTED' ? 'leads' : 'wants to lead'}`),
         `${name}: those of a message contain the values of its fields`);
+}
+
+/* The unused room of a list contains its default, which has never been an entry. */
+async function newEntriesHaveNoOldValue(browser, name) {
+    const file = path.join(work, 'new-entry.lua');
+    fs.writeFileSync(file, `local a = algorithm { name = "a", provides = "x", requests = { GO = {} }, state = { seen = list(4, 0) },
+        on_request = { GO = function(me) if #me.seen > 0 then me.seen[1] = 6 end me.seen:add(#me.seen == 0 and 5 or 0) end } }
+        return scenario { nodes = 1, run = a {}, duration = "1s", faults = { at("1ms", request(0, "GO")), at("2ms", request(0, "GO")) } }`);
+    const page = await open(browser, writePage(file, path.join(work, 'new-entry.html')));
+    const changes = await page.evaluate(`(() => {
+        viewer.select(viewer.app.run.count - 1, { show: true });
+        const row = [...document.querySelectorAll('table.state tr')].find((each) => each.cells[0].textContent === 'seen');
+        return [...row.querySelectorAll('.changed')].map((entry) => [...entry.childNodes].map((part) => part.textContent));
+    })()`);
+    equal(changes, [['5', '6'], ['0']], `${name}: only an entry that was in the list has an old value`);
+    await page.close();
 }
 
 /* All values of all nodes after each of the records, as text: the data of the page, not its display. */
@@ -167,4 +186,4 @@ async function filtersTypes(page, name, run, type, of) {
     await page.press('1');
 }
 
-module.exports = { wordsAreFilledIn, showsCounts, clickSelects, statesEqualReplay, clocksAreRight, findsWhatIsThere, filtersTypes };
+module.exports = { wordsAreFilledIn, newEntriesHaveNoOldValue, showsCounts, clickSelects, statesEqualReplay, clocksAreRight, findsWhatIsThere, filtersTypes };
