@@ -22,6 +22,19 @@ static inline uint64_t rng_mix(uint64_t a, uint64_t b)
     return (uint64_t)product ^ (uint64_t)(product >> 64);
 }
 
+static inline uint64_t rng_scramble(uint64_t x)
+{
+    x += RNG_GOLDEN;
+    x = (x ^ x >> 30) * UINT64_C(0xBF58476D1CE4E5B9);
+    x = (x ^ x >> 27) * UINT64_C(0x94D049BB133111EB);
+    return x ^ x >> 31;
+}
+
+static inline uint64_t rng_combine(uint64_t sum, uint64_t word)
+{
+    return rng_scramble(rng_scramble(sum) + word);
+}
+
 static inline rng_key rng_key_for(rng_key key, uint64_t subject)
 {
     uint64_t a = rng_mix(key.a ^ subject, key.b);

@@ -12,6 +12,8 @@
  */
 #include "check/memory_order.h"
 
+#include "base/rng.h"
+
 #include <string.h>
 
 static const uint64_t states_max = UINT64_C(1) << 21;
@@ -51,18 +53,11 @@ typedef struct search {
 
 /* ----------------------------------------------------------------------------------- states */
 
-static uint64_t mix(uint64_t x)
-{
-    x = (x ^ x >> 30) * UINT64_C(0xBF58476D1CE4E5B9);
-    x = (x ^ x >> 27) * UINT64_C(0x94D049BB133111EB);
-    return x ^ x >> 31;
-}
-
 /* Adds a part of the state to the hash, or removes it (sign -1). */
 static void update_hash(search *s, uint32_t kind, uint32_t index, uint32_t value, int sign)
 {
-    uint64_t x = ((uint64_t)index << 32 | value) + UINT64_C(0x9E3779B97F4A7C15) * (kind + 1);
-    uint64_t high = mix(x), low = mix(high ^ UINT64_C(0xD1B54A32D192ED03));
+    uint64_t x = ((uint64_t)index << 32 | value) + RNG_GOLDEN * kind;
+    uint64_t high = rng_scramble(x), low = rng_scramble(high ^ UINT64_C(0xD1B54A32D192ED03));
     s->state.high += sign > 0 ? high : -high;
     s->state.low += sign > 0 ? low : -low;
 }

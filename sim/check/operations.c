@@ -568,11 +568,6 @@ static const char *entry_at(const entries *e, uint32_t index, int64_t *number)
     return e->has_names ? field_value_name(e->field, *number) : NULL;
 }
 
-static uint64_t mix(uint64_t sum, uint64_t more)
-{
-    return rng_mix(sum ^ RNG_SECRET_0, RNG_SECRET_1) + rng_mix(more ^ RNG_SECRET_2, RNG_SECRET_3);
-}
-
 static int64_t entry_value(const entries *e, uint32_t index)
 {
     int64_t number;
@@ -658,11 +653,11 @@ static int64_t hash_of_list(const operation_reader *reader, const dasim_field *f
     for (; parts != 0; parts &= parts - 1) {
         entries e = entries_of(reader, fields, (uint32_t)__builtin_ctzll(parts), r);
         const char *member = is_record ? first_member(fields, parts) : NULL;
-        uint64_t own = mix(member ? digest_of(member, strlen(member)).low : 0, e.count);
+        uint64_t own = rng_combine(member ? digest_of(member, strlen(member)).low : 0, e.count);
         for (uint32_t i = 0; i < e.count; i++) {
-            own = mix(own, (uint64_t)entry_value(&e, i));
+            own = rng_combine(own, (uint64_t)entry_value(&e, i));
         }
-        sum += mix(own, 0); /* mix() only adds its second argument, so members could swap values */
+        sum += own;
     }
     return (int64_t)sum;
 }

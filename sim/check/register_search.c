@@ -75,11 +75,6 @@ typedef struct search {
     uint64_t looks;  /* at entries: the measure of the effort */
 } search;
 
-static uint64_t mix(uint64_t sum, uint64_t more)
-{
-    return rng_mix(sum ^ RNG_SECRET_0, more ^ RNG_SECRET_1);
-}
-
 static void take(search *self, uint32_t index)
 {
     const entry *e = &self->entries[index];
@@ -93,7 +88,7 @@ static void take(search *self, uint32_t index)
         return;
     }
     self->trail[self->now.count++] = index;
-    self->now.done += e->end != NEVER || self->rule == SUPPLY_EXACT ? mix(mix(index, 0), index) : 0;
+    self->now.done += e->end != NEVER || self->rule == SUPPLY_EXACT ? rng_scramble(index) : 0;
 }
 
 static void make_move(search *self, const move *m)
@@ -225,7 +220,7 @@ static verdict try_moves(search *self, const world *w, uint64_t states_max,
         make_move(self, &g_array_index(self->moves, move, self->moves->len - 1));
         g_array_set_size(self->moves, self->moves->len - 1);
         uint32_t due = find_due(self);
-        visit *best = map_at(&seen, mix(self->now.done, (uint64_t)self->now.value) >> 1);
+        visit *best = map_at(&seen, rng_combine(self->now.done, (uint64_t)self->now.value) >> 1);
         states_max = w && world_is_interrupted(w) ? INTERRUPTED_STATES_MAX : states_max;
         if (due == 0) {
             result = VERDICT_HOLDS;
@@ -258,8 +253,9 @@ static void add_to_supply(search *self, map *bottoms, uint32_t index)
 {
     entry *e = &self->entries[index];
     const register_operation *o = e->operation;
-    uint64_t from = o->kind == CAS ? mix((uint64_t)o->from, CAS) : 0;
-    uint64_t *bottom = map_at(bottoms, mix(mix((uint64_t)o->to, o->kind), from) >> 1);
+    uint64_t from = o->kind == CAS ? rng_combine((uint64_t)o->from, CAS) : 0;
+    uint64_t *bottom =
+        map_at(bottoms, rng_combine(rng_combine((uint64_t)o->to, o->kind), from) >> 1);
     if (*bottom == 0) {
         e->stack = self->supply->len;
         g_array_append_val(self->supply, index);

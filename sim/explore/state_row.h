@@ -32,8 +32,7 @@ typedef struct state_row {
 
 static inline uint64_t row_part(uint32_t place, uint32_t number)
 {
-    return rng_mix((uint64_t)place << 32 | number, UINT64_C(0x9E3779B97F4A7C15)) *
-           UINT64_C(0xD6E8FEB86659FD93);
+    return rng_scramble(((uint64_t)place << 32 | number) * RNG_GOLDEN);
 }
 
 static inline uint32_t row_size(uint32_t n, uint32_t processes)

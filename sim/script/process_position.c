@@ -40,11 +40,6 @@ typedef struct tour {
     bool is_exact;                 /* with the code of each function, not only its line */
 } tour;
 
-static uint64_t mix(uint64_t a, uint64_t b)
-{
-    return rng_mix(a ^ RNG_SECRET_0, RNG_SECRET_1) + rng_mix(b ^ RNG_SECRET_2, RNG_SECRET_3);
-}
-
 static uint64_t mix_bytes(tour *t, const void *bytes, size_t size)
 {
     uint64_t sum = size;
@@ -52,7 +47,7 @@ static uint64_t mix_bytes(tour *t, const void *bytes, size_t size)
     for (size_t i = 0; i < size && t->left >= 0; i += sizeof sum) {
         uint64_t word = 0;
         memcpy(&word, (const char *)bytes + i, MIN(size - i, sizeof word));
-        sum = mix(sum, word);
+        sum = rng_combine(sum, word);
     }
     return sum;
 }
@@ -95,17 +90,17 @@ static uint64_t sum_handle(const tour *t, const handle *h)
 {
     if (h->kind == HANDLE_QUANTITY) {
         const quantity *q = &((const quantity_handle *)(const void *)h)->quantity;
-        return mix(q->dimension, (uint64_t)q->value);
+        return rng_combine(q->dimension, (uint64_t)q->value);
     }
     if (h->kind == HANDLE_DISTRIBUTION) {
         const distribution *d = &((const distribution_handle *)(const void *)h)->distribution;
-        return mix(mix(mix(d->kind, (uint64_t)d->a), (uint64_t)d->b),
-                   mix((uint64_t)d->min, (uint64_t)d->max));
+        return rng_combine(rng_combine(rng_combine(d->kind, (uint64_t)d->a), (uint64_t)d->b),
+                           rng_combine((uint64_t)d->min, (uint64_t)d->max));
     }
     if (h->kind == HANDLE_DESCRIPTOR) {
         const descriptor_handle *d = (const descriptor_handle *)(const void *)h;
         bool is_stale = t->process && descriptor_is_stale(t->process, d);
-        return mix(d->component, is_stale ? UINT64_MAX : (uint64_t)d->number);
+        return rng_combine(d->component, is_stale ? UINT64_MAX : (uint64_t)d->number);
     }
     return h->kind == HANDLE_PROCESS ? ((const process_handle *)(const void *)h)->number
                                      : (uint64_t)h->line;
@@ -136,7 +131,7 @@ static uint64_t sum_plain(tour *t)
             return 0;
         }
         lua_pop(t->L, 1);
-        return mix(HANDLE_KINDS, sum_handle(t, lua_touserdata(t->L, -1)));
+        return rng_combine(HANDLE_KINDS, sum_handle(t, lua_touserdata(t->L, -1)));
     case LUA_TFUNCTION:
         return (uintptr_t)lua_tocfunction(t->L, -1) - (uintptr_t)mix_bytes;
     default:
@@ -158,9 +153,9 @@ static uint64_t take_value(tour *t)
     uint64_t type = (uint64_t)lua_type(t->L, -1), sum = 0;
     if (has_room(t)) {
         if (is_object(t->L, -1)) {
-            return mix(LUA_NUMTYPES, number_of_object(t, lua_gettop(t->L)));
+            return rng_combine(LUA_NUMTYPES, number_of_object(t, lua_gettop(t->L)));
         }
-        sum = mix(type, sum_plain(t));
+        sum = rng_combine(type, sum_plain(t));
     }
     lua_pop(t->L, 1);
     return sum;
@@ -179,8 +174,8 @@ static uint64_t sum_variable(tour *t, const lua_variable *variable)
 {
     uint64_t number = known_number(t, variable);
     uintptr_t at = (uintptr_t)variable->value;
-    return mix(number ? number : new_number(t, variable),
-               at > t->frames[0] && at < t->frames[1] ? at - t->frames[0] : 0);
+    return rng_combine(number ? number : new_number(t, variable),
+                       at > t->frames[0] && at < t->frames[1] ? at - t->frames[0] : 0);
 }
 
 /* The upvalues of a function, and its line or address. */
@@ -191,14 +186,14 @@ static uint64_t sum_function(tour *t, int function)
     uint64_t sum = (uintptr_t)lua_tocfunction(t->L, function) - (uintptr_t)mix_bytes;
     lua_pushvalue(t->L, function);
     lua_getinfo(t->L, ">S", &info);
-    sum = mix(sum, (uint64_t)info.linedefined);
+    sum = rng_combine(sum, (uint64_t)info.linedefined);
     if (t->is_exact && is_lua) { /* a line can have several functions */
         const lua_closure *closure = lua_topointer(t->L, function);
-        sum = mix(sum, (uintptr_t)closure->code);
+        sum = rng_combine(sum, (uintptr_t)closure->code);
     }
     for (int i = 1; t->left >= 0 && lua_getupvalue(t->L, function, i); i++) {
-        sum = mix(sum, take_value(t));
-        sum = is_lua ? mix(sum, sum_variable(t, lua_upvalueid(t->L, function, i))) : sum;
+        sum = rng_combine(sum, take_value(t));
+        sum = is_lua ? rng_combine(sum, sum_variable(t, lua_upvalueid(t->L, function, i))) : sum;
     }
     return sum;
 }
@@ -216,14 +211,13 @@ static uint64_t sum_entries(tour *t)
     g_array_sort(t->entries, by_order);
     for (guint i = 0; i < t->entries->len && t->left >= 0; i++) {
         const entry *e = &g_array_index(t->entries, entry, i);
-        sum = mix(mix(sum, e->order), sum_at(t, e->value));
+        sum = rng_combine(rng_combine(sum, e->order), sum_at(t, e->value));
     }
     g_array_set_size(t->entries, 0);
     return sum;
 }
 
-/* The order of the entries does not matter. mix() only adds a part for each of its arguments, so a
- * second mix() ties the value to its key: otherwise { 0, 1 } and { 1, 0 } had the same sum. */
+/* The order of the entries does not matter. */
 static uint64_t sum_table(tour *t, int table)
 {
     uint64_t sum = lua_rawlen(t->L, table); /* if a list has holes, its entries do not show it */
@@ -240,11 +234,11 @@ static uint64_t sum_table(tour *t, int table)
             e.value = e.key;
             g_array_append_val(t->entries, e);
         } else {
-            sum += mix(mix(e.order, take_value(t)), 0);
+            sum += rng_combine(e.order, take_value(t));
         }
     }
-    sum = mix(sum, sum_entries(t));
-    return t->left >= 0 && lua_getmetatable(t->L, table) ? mix(sum, take_value(t)) : sum;
+    sum = rng_combine(sum, sum_entries(t));
+    return t->left >= 0 && lua_getmetatable(t->L, table) ? rng_combine(sum, take_value(t)) : sum;
 }
 
 /* Takes the postponed entries of one table, from `*first` on, whose key has a number. A single key
@@ -265,7 +259,8 @@ static uint64_t sum_postponed(tour *t, guint *first)
             g_array_append_val(t->entries, *e);
         }
     }
-    return mix(mix(known_number(t, lua_topointer(t->L, table)), unknown), sum_entries(t));
+    return rng_combine(rng_combine(known_number(t, lua_topointer(t->L, table)), unknown),
+                       sum_entries(t));
 }
 
 static tour tour_begin(lua_State *L)
@@ -284,10 +279,11 @@ static uint64_t tour_end(tour *t, uint64_t sum)
 {
     for (guint next = 0; next < t->objects->len && t->left >= 0;) {
         int object = g_array_index(t->objects, int, next++);
-        sum = mix(sum, lua_istable(t->L, object) ? sum_table(t, object) : sum_function(t, object));
+        sum = rng_combine(sum, lua_istable(t->L, object) ? sum_table(t, object)
+                                                         : sum_function(t, object));
         bool is_last = next == t->objects->len;
         for (guint first = 0; is_last && first < t->postponed->len && t->left >= 0;) {
-            sum = mix(sum, sum_postponed(t, &first));
+            sum = rng_combine(sum, sum_postponed(t, &first));
         }
     }
     sandbox_charge_total(VALUE_UNITS * (uint64_t)(VALUES_MAX - MAX(t->left, 0)));
@@ -325,14 +321,15 @@ static uint64_t sum_calls(tour *t, lua_State *thread)
     for (int level = 0; t->left >= 0 && find_call(thread, level, &call); level++) {
         const lua_frame *frame = (const void *)call.i_ci;
         lua_getinfo(thread, "f", &call);
-        sum = mix(mix(sum, (uintptr_t)frame->next_instruction), take_from(t, thread));
+        sum =
+            rng_combine(rng_combine(sum, (uintptr_t)frame->next_instruction), take_from(t, thread));
         t->frames[0] = (uintptr_t)frame->function;
         t->frames[1] = level == 0 ? t->frames[0] : t->frames[1];
         for (int i = 1; lua_getlocal(thread, &call, i); i++) {
-            sum = mix(sum, take_from(t, thread));
+            sum = rng_combine(sum, take_from(t, thread));
         }
         for (int i = -1; lua_getlocal(thread, &call, i); i--) { /* of `...` */
-            sum = mix(sum, take_from(t, thread));
+            sum = rng_combine(sum, take_from(t, thread));
         }
     }
     return sum;
@@ -341,13 +338,13 @@ static uint64_t sum_calls(tour *t, lua_State *thread)
 /* What the methods of the process remember for it, without a step. */
 static uint64_t sum_settings(tour *t, const process_handle *h)
 {
-    uint64_t sum = mix(h->serves, (uint64_t)MIN(h->on_broken_pipe, SIGNAL_HANDLERS));
+    uint64_t sum = rng_combine(h->serves, (uint64_t)MIN(h->on_broken_pipe, SIGNAL_HANDLERS));
     if (h->on_broken_pipe > SIGNAL_IGNORE) {
         lua_rawgeti(t->L, LUA_REGISTRYINDEX, h->on_broken_pipe - SIGNAL_HANDLERS);
-        sum = mix(sum, take_value(t));
+        sum = rng_combine(sum, take_value(t));
     }
     for (uint32_t i = 0; i < h->held_count; i++) { /* their order does not matter */
-        sum += mix(mix(mix(h->held[i].resource, h->held[i].times), h->held[i].expired), 0);
+        sum += rng_combine(rng_combine(h->held[i].resource, h->held[i].times), h->held[i].expired);
     }
     return sum;
 }
@@ -363,10 +360,10 @@ static uint64_t position_of(const scenario *of, uint32_t process, bool with_draw
     tour t = tour_begin(s->L);
     t.process = h;
     t.is_exact = true;
-    uint64_t surprises =
-        with_draws ? mix(h->surprises, sandbox_draws(s->box)) : mix(h->surprises - h->draws, 0);
-    uint64_t sum = mix(surprises, sum_calls(&t, h->thread.lua));
-    return tour_end(&t, mix(mix(sum, call_progress(h)), sum_settings(&t, h)));
+    uint64_t surprises = with_draws ? rng_combine(h->surprises, sandbox_draws(s->box))
+                                    : rng_combine(h->surprises - h->draws, 0);
+    uint64_t sum = rng_combine(surprises, sum_calls(&t, h->thread.lua));
+    return tour_end(&t, rng_combine(rng_combine(sum, call_progress(h)), sum_settings(&t, h)));
 }
 
 uint64_t scenario_process_position(const scenario *of, uint32_t process)
@@ -423,7 +420,7 @@ uint64_t scenario_process_for_loops(const scenario *of, uint32_t process)
             nth = g_str_equal(name, "(for state)") ? nth + 1 : 0;
             uint64_t value = (uint64_t)lua_tointeger(thread, -1);
             if (nth > 1 && value < ROUNDS_MAX) {
-                sum = rng_mix(sum ^ RNG_SECRET_0, value ^ RNG_SECRET_1);
+                sum = rng_combine(sum, value);
             }
             lua_pop(thread, 1);
         }

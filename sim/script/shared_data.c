@@ -211,11 +211,6 @@ void shared_data_find(lua_State *L, const int *watching, const int *acting)
 
 /* ----------------------------------------------------------------------------------- comparing */
 
-static uint64_t mix(uint64_t a, uint64_t b)
-{
-    return rng_mix(a ^ RNG_SECRET_0, RNG_SECRET_1) ^ rng_mix(b ^ RNG_SECRET_2, RNG_SECRET_3);
-}
-
 /* The sums are only compared with each other, so they can depend on addresses. */
 static uint64_t identity(lua_State *L, int index)
 {
@@ -228,17 +223,17 @@ static uint64_t identity(lua_State *L, int index)
     }
     /* An iterator of pairs() or gmatch() remembers its position as an integer. */
     for (int i = 1; lua_iscfunction(L, index) && lua_getupvalue(L, index, i); i++) {
-        bits = mix(bits, lua_isinteger(L, -1) ? (uint64_t)lua_tointeger(L, -1) : 0);
+        bits = rng_combine(bits, lua_isinteger(L, -1) ? (uint64_t)lua_tointeger(L, -1) : 0);
         lua_pop(L, 1);
     }
-    return mix((uint64_t)lua_type(L, index), bits);
+    return rng_combine((uint64_t)lua_type(L, index), bits);
 }
 
 /* The value on top of the stack is the part `key` of the object at this address. It stays there, to
  * be visited later, if it has parts itself. */
 static uint64_t sum_part(lua_State *L, const void *address, uint64_t key)
 {
-    uint64_t sum = mix(mix((uintptr_t)address, key), mix(identity(L, -1), 0));
+    uint64_t sum = rng_combine(rng_combine((uintptr_t)address, key), identity(L, -1));
     script_of(L)->shared_credit--;
     if (!value_leads_on(L, -1) || !lua_checkstack(L, 4)) {
         lua_pop(L, 1);
@@ -291,7 +286,7 @@ static uint64_t sum_tables(lua_State *L, int depth)
     if (depth > 0 && lua_istable(L, -1)) {
         for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) {
             sandbox_charge(L, 1);
-            sum += mix(mix(identity(L, -2), sum_tables(L, depth - 1)), 0);
+            sum += rng_combine(identity(L, -2), sum_tables(L, depth - 1));
         }
     }
     return sum;
@@ -383,8 +378,8 @@ bool shared_data_can_differ(script *s)
         push_part(L, list, (lua_Integer)first);
         has_table = lua_istable(L, -1);
         const bool is_text = lua_type(L, -1) == LUA_TSTRING; /* another can get its address */
-        s->shared_sum =
-            mix(s->shared_sum + (is_text ? g_str_hash(string_at(L, -1)) : 0), identity(L, -1));
+        s->shared_sum = rng_combine(s->shared_sum + (is_text ? g_str_hash(string_at(L, -1)) : 0),
+                                    identity(L, -1));
         lua_pop(L, 1);
     }
     lua_pop(L, 1);
@@ -401,7 +396,7 @@ static uint64_t sum_list(lua_State *L, int reference)
     uint64_t sum = 0;
     for (size_t first = 0; reference && first < lua_rawlen(L, list); first += PART_SIZE) {
         push_part(L, list, (lua_Integer)first);
-        sum = mix(sum, take_sum(L, seen));
+        sum = rng_combine(sum, take_sum(L, seen));
     }
     g_hash_table_destroy(seen);
     lua_pop(L, 1);
