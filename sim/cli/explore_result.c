@@ -53,14 +53,17 @@ static void append_failure(const exploration *x, GString *text)
     }
 }
 
-static void append_inconclusive(const search_extent *e, GString *text)
+static void append_inconclusive(const exploration *x, const search_extent *e, GString *text)
 {
     g_string_append(text, "inconclusive");
     if (search_limit(e->end)) {
-        g_string_append_printf(text,
-                               ": %" PRIu64 " state%s, every run of at most %" PRIu64
-                               " step%s was seen",
-                               e->states, plural_s(e->states), e->seen, plural_s(e->seen));
+        g_string_append_printf(text, ": %" PRIu64 " state%s", e->states, plural_s(e->states));
+    }
+    if (search_limit(e->end) && e->seen > 0) {
+        g_string_append_printf(text, ", every run of at most %" PRIu64 " step%s was seen%s",
+                               e->seen, plural_s(e->seen),
+                               x->options.processes ? " (each call counts, also one that opens)"
+                                                    : "");
     }
 }
 
@@ -100,7 +103,7 @@ static void append_verdict(const exploration *x, const char *name, bool is_final
     } else if (g_strcmp0(name, explore_violated(x)) == 0) {
         g_string_append(text, "violated");
     } else if (!e->has_run || e->end != SEARCH_COMPLETE) {
-        append_inconclusive(e, text);
+        append_inconclusive(x, e, text);
     } else if (hidden) {
         g_string_append(text, "inconclusive: ");
         gsize from = text->len;
@@ -152,7 +155,7 @@ static void append_assertions(const exploration *x, GString *text)
     } else if (violates_assertion(x)) {
         g_string_append(text, "violated");
     } else {
-        append_inconclusive(&x->first, text);
+        append_inconclusive(x, &x->first, text);
     }
     g_string_append_c(text, '\n');
 }

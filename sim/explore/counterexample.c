@@ -703,7 +703,7 @@ static GArray *changes_of_order(const exploration *x, const schedule *t)
 static int64_t round_of(const exploration *x)
 {
     const search_result *r = &x->result;
-    const uint32_t begin = step_at(x, MAX(r->repeats, 1) - 1)->at;
+    const int64_t begin = step_at(x, MAX(r->repeats, 1) - 1)->at;
     if (x->options.times.tick > 0) {
         return (step_at(x, r->steps->len - 1)->at - begin + 1) * x->options.times.tick;
     }

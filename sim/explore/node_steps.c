@@ -691,12 +691,12 @@ uint32_t node_steps_timers(const node_steps *s)
     return steps_timers(s->world);
 }
 
-uint32_t node_steps_timer(node_steps *s, uint32_t node, uint32_t timer)
+int64_t node_steps_timer(node_steps *s, uint32_t node, uint32_t timer)
 {
     node_steps_load(s, node);
     int64_t left =
         world_is_up(s->world, s->client.id) ? steps_timer_left(s->world, s->client.id, timer) : -1;
-    return left < 0 ? UINT32_MAX : left == 0 ? 0 : (uint32_t)(left / s->times.tick);
+    return left < 0 ? INT64_MAX : left == 0 ? 0 : left / s->times.tick;
 }
 
 void node_steps_omit(node_steps *s, omission kind)

@@ -41,7 +41,7 @@ enum { OWN_WAITS, OWN_ARRIVES, OWN_OF_START };
 /* What a search must know about a node without looking into it. */
 typedef struct node_view {
     uint64_t timers;  /* a bit for each timer that expires now, or can do so; at most 64 */
-    uint32_t until;   /* ticks until the next timer expires; UINT32_MAX: none is armed */
+    uint32_t until;   /* at least so many ticks until a timer expires; UINT32_MAX: none is armed */
     interval client;  /* time until the client acts */
     uint32_t held;    /* a bit for each resource that the client holds */
     uint32_t reads;   /* the same for those that it holds or requests as a reader */
@@ -283,8 +283,8 @@ void node_steps_load_moment(node_steps *s, const step_moment *m, uint32_t id);
 uint32_t node_steps_timers(const node_steps *s); /* of each node */
 /* If timers expire at any moment: the duration with which the step arms this one, ns; else 0. */
 int64_t node_steps_duration(const node_steps *s, const node_result *r, uint32_t timer);
-/* Ticks until a timer of the node expires; UINT32_MAX: it is not armed. */
-uint32_t node_steps_timer(node_steps *s, uint32_t node, uint32_t timer);
+/* Ticks until a timer of the node expires; INT64_MAX: it is not armed. */
+int64_t node_steps_timer(node_steps *s, uint32_t node, uint32_t timer);
 /* The token that this message hands on; NO_TOKEN: none. Only with FOLLOW_TOKENS. */
 uint32_t node_steps_token(const node_steps *s, uint32_t message);
 /* The same message as a copy, which does not hand on the token. */

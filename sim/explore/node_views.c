@@ -10,8 +10,8 @@ static void view_timers(node_steps *s, node_view *view)
             s->need = left;
             node_steps_refuse(s, STEP_NEEDS_TICK);
         }
-        if (left >= 0 && left / tick < view->until) {
-            view->until = (uint32_t)(left / tick);
+        if (left >= 0) {
+            view->until = (uint32_t)MIN(MIN(left / tick, UINT32_MAX - 1), view->until);
         }
         view->timers |= (uint64_t)(left == 0) << i;
         if (left >= 0 && s->times.tick == 0 && !s->times.is_free) {

@@ -289,7 +289,8 @@ static bool begin_times(exploration *x, GError **error)
 
 bool explore_apply_times(exploration *x, GError **error)
 {
-    if (times_apply(&x->times, x->clients, &x->options, x->latency)) {
+    const int64_t too_long = times_apply(&x->times, x->clients, &x->options, x->latency);
+    if (too_long == 0) {
         return true;
     }
     static const char fraction[] = "; no step is short enough for a fraction of a measured time, "
@@ -297,15 +298,17 @@ bool explore_apply_times(exploration *x, GError **error)
     static const char drawn[] = "; a search cannot try all durations of a timer that is drawn from "
                                 "a distribution, so use dasim sweep, or " EXPLORE_FEW_DURATIONS;
     const step_problem problem = x->result.problem;
-    char text[360];
+    char text[440];
     if (problem == STEP_COMPARES) {
         g_snprintf(text, sizeof text,
                    "a handler compares durations whose difference needs too short steps of time%s",
                    fraction);
     } else {
         g_snprintf(text, sizeof text,
-                   "its times differ too much: %s is not a multiple of a longer step than %s%s",
+                   "its times differ too much: %s needs ticks of %s, and a latency, pause or wait "
+                   "of %s is longer than %d of them%s",
                    x->times.reason, duration_format(x->times.tick).text,
+                   duration_format(too_long).text, INTERVAL_ENDLESS - 1,
                    problem == STEP_NEEDS_DRAWN                                 ? drawn
                    : problem == STEP_NEEDS_TICK || problem == STEP_DIVIDES_AGE ? fraction
                                                                                : "");

@@ -522,8 +522,10 @@ static void explore_all(search *x)
         uint32_t count = found_states_go_deeper(&x->found);
         x->steps.recent = x->judges_endless ? NULL : x->recent;
         x->recent->depth++;
-        if (depth == x->n) { /* all nodes have started: the search begins */
-            x->begun = x->found.first - 1;
+        if (depth < x->n) { /* nodes that draw numbers can start in very many ways */
+            x->begun = x->found.deeper - 1;
+            x->found.states_max = x->begun + 1 + (uint32_t)MIN(most, UINT32_MAX - 3 - x->begun);
+        } else if (depth == x->n) { /* all nodes have started: the search begins */
             x->starts = count;
             x->found.states_max = x->begun + (uint32_t)MIN(most, UINT32_MAX - 2 - x->begun);
             x->found.steps = 0;

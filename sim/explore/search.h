@@ -136,7 +136,7 @@ typedef struct search_crash {
 typedef struct search_step {
     uint32_t node;
     uint32_t input; /* a node_input, or the index of the message in `messages` */
-    uint32_t at;    /* ticks since the start */
+    int64_t at;     /* ticks since the start */
     uint32_t armed; /* if a timer expires: the index of the step in which it was armed, or in which
                      * its node resumed because it should have expired before */
     uint32_t stops; /* if it stops a timer that is due: 1 + the index of the step that armed it */

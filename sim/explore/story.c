@@ -20,14 +20,15 @@ typedef struct story {
     GArray *present; /* guint: indexes of the messages that can still arrive, ascending */
     bool keeps;      /* a message can arrive again and again */
     map counts;      /* link, component and type -> uint64_t: messages so far */
-    uint32_t n, now; /* now: ticks since the start */
+    uint32_t n;
+    int64_t now;                            /* ticks since the start */
     uint32_t armed[SEARCH_NODES_MAX][64];   /* the step that armed each timer */
     uint32_t pending[SEARCH_NODES_MAX][64]; /* 1 + its index in `timers` of the result; 0: none */
     uint64_t late[SEARCH_NODES_MAX];        /* timers that have expired while their node paused */
     /* Ticks since the start: when each timer and each client is due, and each node has resumed. */
-    uint32_t timer_due[SEARCH_NODES_MAX][64];
+    int64_t timer_due[SEARCH_NODES_MAX][64];
     time_bounds client_due[SEARCH_NODES_MAX];
-    uint32_t resumed[SEARCH_NODES_MAX];
+    int64_t resumed[SEARCH_NODES_MAX];
     process_steps *processes; /* NULL: there are none */
     uint32_t numbers_of_processes[SEARCH_PROCESSES_MAX];
     int64_t slept[SEARCH_PROCESSES_MAX]; /* ns, before the next call of each process */
@@ -163,20 +164,20 @@ static void note_timers(story *s, const origin *o, uint32_t before, const node_r
                         search_step *step)
 {
     for (uint32_t i = 0; i < node_steps_timers(s->steps); i++) {
-        uint32_t left = node_steps_timer(s->steps, r->node, i);
+        const int64_t left = node_steps_timer(s->steps, r->node, i);
         const search_timer new = {s->result->steps->len, UINT32_MAX,
                                   .duration = node_steps_duration(s->steps, r, i)};
         bool was_late = o->input == INPUT_RESUME && (s->late[o->node] >> i & 1);
-        uint32_t left_before = node_steps_timer(s->steps, before, i);
+        const int64_t left_before = node_steps_timer(s->steps, before, i);
         if (o->input != INPUT_TIMER + i && left_before == 0 && left != 0) {
             step->stops = 1 + s->armed[o->node][i];
         }
         if (o->input == INPUT_TIMER + i || left != left_before) {
-            s->timer_due[o->node][i] = s->now + left;
+            s->timer_due[o->node][i] = duration_after(s->now, left);
         }
         if (o->input == INPUT_TIMER + i || left != left_before || was_late || new.duration > 0) {
             end_timer(s, o, i);
-            if (left != UINT32_MAX) {
+            if (left != INT64_MAX) {
                 g_array_append_val(s->result->timers, new);
                 s->pending[o->node][i] = s->result->timers->len;
             }

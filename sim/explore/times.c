@@ -207,45 +207,52 @@ const char *times_read(times *t, const scenario *s, const world *w, const client
     return is_zero(&s->world.service_time) ? NULL : "it has a `service_time`";
 }
 
-static bool to_ticks(const times *t, const time_bounds *b, interval *i)
+/* Sets `too_long` to a time that has too many ticks. */
+static void to_ticks(const times *t, const time_bounds *b, interval *i, int64_t *too_long)
 {
     int64_t min = b->min / t->tick, max = b->max == INT64_MAX ? INTERVAL_ENDLESS : b->max / t->tick;
     *i = (interval){(uint16_t)min, (uint16_t)max};
-    return min < INTERVAL_ENDLESS && (b->max == INT64_MAX || max < INTERVAL_ENDLESS);
+    const int64_t longest = b->max == INT64_MAX ? b->min : b->max;
+    *too_long = longest / t->tick < INTERVAL_ENDLESS ? *too_long : MAX(*too_long, longest);
 }
 
 /* From `time.min` to `time.max` and the gap, which need not be a whole number of ticks. */
-static bool apply_gap(const times *t, client_action *a)
+static void apply_gap(const times *t, client_action *a, int64_t *too_long)
 {
     bool is_more = t->allowed == ALLOWS_MORE;
     int64_t gap = is_more ? duration_after(a->gap.max, t->tick - 1) : a->gap.min;
     const time_bounds all = {a->time.min, duration_after(a->time.max, gap)};
-    return to_ticks(t, &all, &a->wait);
+    to_ticks(t, &all, &a->wait, too_long);
 }
 
-static bool apply_start(const times *t, client_program *p)
+static void apply_start(const times *t, client_program *p, int64_t *too_long)
 {
     const time_bounds first =
         p->count > 0 ? bounds_sum(p->start, p->actions[0].time) : (time_bounds){0, 0};
-    return p->start.max == 0 || to_ticks(t, &first, &p->first);
+    if (p->start.max > 0) {
+        to_ticks(t, &first, &p->first, too_long);
+    }
 }
 
-bool times_apply(const times *t, client_program *clients, search_options *o, latency_range *latency)
+int64_t times_apply(const times *t, client_program *clients, search_options *o,
+                    latency_range *latency)
 {
     o->times.tick = t->tick;
     o->latency = latency;
-    bool fits = to_ticks(t, &t->pause, &o->times.pause);
+    int64_t too_long = 0;
+    to_ticks(t, &t->pause, &o->times.pause, &too_long);
     for (uint32_t i = 0; i < t->nodes; i++) {
-        fits = apply_start(t, &clients[i]) && fits;
+        apply_start(t, &clients[i], &too_long);
         for (uint32_t k = 0; k < clients[i].count; k++) {
-            fits = apply_gap(t, &clients[i].actions[k]) && fits;
+            apply_gap(t, &clients[i].actions[k], &too_long);
         }
     }
     for (uint32_t i = 0; i < t->links; i++) {
         const time_bounds all = latency_in(t, i, t->allowed), gap = gap_in(t, i, t->allowed);
-        fits = fits && to_ticks(t, &all, &latency[i].all) && to_ticks(t, &gap, &latency[i].gap);
+        to_ticks(t, &gap, &latency[i].gap, &too_long);
+        to_ticks(t, &all, &latency[i].all, &too_long);
     }
-    return fits;
+    return too_long;
 }
 
 int64_t times_shortest_latency(const times *t, uint32_t link)

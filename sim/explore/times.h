@@ -40,9 +40,9 @@ const char *times_read(times *t, const scenario *s, const world *w, const client
 void times_add(times *t, int64_t value, const char *name);
 
 /* Sets the times of the options and of the clients, in ticks. `latency` has room for `links`
- * elements. Returns false if the longest time has too many ticks. */
-bool times_apply(const times *t, client_program *clients, search_options *o,
-                 latency_range *latency);
+ * elements. Returns 0, or a time in ns that has too many ticks. */
+int64_t times_apply(const times *t, client_program *clients, search_options *o,
+                    latency_range *latency);
 /* The shortest and longest latency of a link in this search, and whether it has a certain one. */
 int64_t times_shortest_latency(const times *t, uint32_t link);
 int64_t times_longest_latency(const times *t, uint32_t link);
