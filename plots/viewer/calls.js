@@ -169,7 +169,8 @@ const callOf = (run, index) => run.calls.get(index);
  *              isNoLock, isOpened: see postSemaphore(); takers: all that have called a wait
  *   mutex      owners: one process or none; endedOwner: the name of the owner if it has ended;
  *              depth: how often the owner has locked it, above 1 only if it is recursive;
- *              isRobust: the end of its owner unlocks it. Monitors are mutexes, too
+ *              isRobust: the end of its owner unlocks it, and sets isInconsistent;
+ *              isUnusable: the next owner has unlocked it in this state. Monitors are mutexes, too
  *   condition  monitor; waiting: processes, the first one first
  */
 function newSystem() {
@@ -368,7 +369,7 @@ function endProcess(run, system, process, index) {
     leaveCondition(process);
     const name = nameOfProcess(run, process.node, process.process, index);
     for (const lock of locksOf(system, process)) {
-        Object.assign(lock, lock.isRobust ? { owners: [] } : { endedOwner: name });
+        Object.assign(lock, lock.isRobust ? { owners: [], isInconsistent: true } : { endedOwner: name });
     }
     const files = [...process.files.values()];
     for (const { writes } of files) {
@@ -579,6 +580,8 @@ const ENDS = {
     OPTION(system, process, request, answer, file) {
         if (request.flags === OPTION_AVAILABLE) {
             setCount(file?.reads, answer.value);
+        } else if (request.flags === OPTION_CONSISTENT && file?.object) {
+            file.object.isInconsistent = false;
         }
     },
     ATTACH(system, process, request, answer) {
@@ -619,6 +622,7 @@ const ENDS = {
             file.object.count++;
             file.object.depth = answer.value;
             file.object.owners = file.object.owners.filter((owner) => owner !== process.process || answer.value > 0);
+            file.object.isUnusable ||= file.object.isInconsistent && file.object.owners.length === 0;
         }
     },
 };

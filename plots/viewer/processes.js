@@ -187,7 +187,7 @@ function drawMemory(pen, run, area, memory, box) {
 function drawLock(pen, run, area, lock, box, index) {
     const { size } = area, owner = lock.kind === 'mutex' ? ownerOf(run, lock, index) : null, isLocked = owner !== null;
     const text = lock.kind === 'semaphore' ? `${lock.count}` : lock.kind === 'condition' ? `${lock.waiting.length} waiting`
-        : isLocked ? `locked by ${owner}${lock.endedOwner && lock.owners.length === 0 ? ' (ended)' : ''}` : 'free';
+        : isLocked ? `locked by ${owner}${lock.endedOwner && lock.owners.length === 0 ? ' (ended)' : ''}` : lock.isUnusable ? 'not recoverable' : 'free';
     pen.font = font(1.05 * size, '650');
     const wide = Math.max(3 * size, pen.measureText(text).width + 1.6 * size);
     box.x = area.middle - wide / 2;

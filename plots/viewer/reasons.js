@@ -9,6 +9,7 @@
  *   have led to the violation, or follow from what one of these nodes did. An access that the property names, or the
  *   node that was overtaken, is the only such origin of a message that is missing. But if two indications contradict each
  *   other, a delayed message that one of their nodes has missed counts like a lost one.
+ * - A message that has needed only the usual time of its long link or route comes after all faults, and only if it was missed or has led to the violation.
  * - A message is not late for a violation of safety if it was sent at the same time: no latency would have been short enough.
  * - If a node crashes several times between the grants to two holders, the first crash comes first: it has lost the earlier grant.
  * - Of the messages in flight, one that was overtaken by the message that caused the violation comes first.
@@ -39,7 +40,7 @@
  */
 
 /* How much each kind of reason explains: the highest one is named. */
-const WEIGHTS = { named: 200, suspicion: 110, cutSends: 105, changed: 95, twice: 95, clock: 94, late: 90, overtaken: 90, violation: 88, dropped: 85, pause: 80, partition: 72, cut: 70, crash: 60, usualDrift: 50, inFlight: 40 };
+const WEIGHTS = { named: 200, suspicion: 110, cutSends: 105, changed: 95, twice: 95, clock: 94, late: 90, overtaken: 90, violation: 88, dropped: 85, pause: 80, partition: 72, cut: 70, crash: 60, usualDrift: 50, longWay: 42, inFlight: 40 };
 const SAME_RATE = 0.1; /* rates of a clock that differ by at most this share are one drift */
 const USUAL_DRIFT = 1e6; /* ppb; a real clock has less, also while it is synchronised */
 
@@ -200,6 +201,7 @@ function isNamedBy(run, index, fault) {
     }
     const reason = run.kind[index] === KIND.LOST ? run.what[run.whatOf[index]].reason : '';
     return (reason === 'receiver down' && fault.what === 'down' && fault.node === run.peer[index]) ||
+        (reason === 'relay down' && fault.what === 'down' && fault.node === run.what[run.whatOf[index]].link?.[1]) ||
         (reason === 'partition' && fault.what === 'partition') ||
         (reason === 'cut' && isOnLink(fault, ...run.what[run.whatOf[index]].link ?? [run.node[index], run.peer[index]]));
 }
@@ -265,7 +267,7 @@ function lateLatency(run) {
     return Math.max(run.usualLatency * LATE, run.usualLatency + 4 * (run.usualLatency - latencyAt(run, 0.25)));
 }
 
-/* The latency that the scenario gives to the link of the message. 0: unknown, see export_latencies() in sim/export/export.h.
+/* The latency that the scenario gives to the link or route of the message. 0: unknown, see export_latencies() in sim/export/export.h.
  * The record of set_links() does not say what changes, and a part of a run can lack it. */
 function usualOnLink(run, m) {
     const sent = run.messageSend[m], from = run.node[sent], to = run.peer[sent], hasGaps = run.number[sent] > sent + 1;
@@ -405,7 +407,11 @@ function oddMessages(run, scene) {
         } else if (own === 0 && scene.reach[from] < 0 && !isDelayed(run, m, latency)) {
             continue;
         } else if (latency > late && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
-            add('late', Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20));
+            const isUsual = end >= 0 && usualOnLink(run, m) > 0 && !isDelayed(run, m, latency);
+            if (!isUsual || isAbsent || scene.steps.includes(sent)) {
+                const more = Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20);
+                add('late', more + (isUsual ? WEIGHTS.longWay - WEIGHTS.late : 0));
+            }
         } else if (!isOver && isAbsent && !isTwinOfCause(run, scene, m) && !(scene.isElection && serviceOf(run, sent) === 'mutex') && isInvolved(run, scene, m)) {
             const hasExpired = scene.hasTimedOut && !isPausedBetween(run, to, sent, index); /* a pause says more */
             add('inFlight', (hasExpired ? 35 : 0) + (isPassed(run, scene, m) ? 1 : 0));
@@ -587,13 +593,14 @@ function oddFaults(run, violation, scene) {
 }
 
 /* A node has acted, or has waited for its grant, while it suspected another node of the violation, which was up. If one of the `faults` can have
- * caused the suspicion, that fault says more. A later fault cannot, and neither can one of a third node, or one that has
+ * caused the suspicion, that fault says more. A later fault cannot, and neither can one of a third node that is no relay, or one that has
  * ended more than two timeouts before. */
 function wrongSuspicions(run, scene, faults) {
     const timeout = run.about.stack.find(({ service }) => service === 'failure_detector')?.params?.find(({ name }) => name === 'timeout')?.value ?? Infinity;
     const isOld = (fault, suspicion) => fault && !fault.lasts && fault.what !== 'down' && run.at[suspicion] - fault.toAt > 2 * timeout;
+    const isRelay = (fault, suspicion, [node, peer]) => scene.losses.some((i) => i < suspicion && run.node[i] === peer && run.peer[i] === node && isNamedBy(run, i, fault));
     const canCause = ({ kind, index, fault }, suspicion, parties) => index < suspicion && !isOld(fault, suspicion) &&
-        (!['crash', 'pause', 'clock'].includes(kind) || parties.includes(run.node[index]));
+        (!['crash', 'pause', 'clock'].includes(kind) || parties.includes(run.node[index]) || (kind === 'crash' && isRelay(fault, suspicion, parties)));
     if (scene.isLasting) {
         return [];
     }
@@ -784,16 +791,23 @@ function withNotedFaults(run, scene, reasons) {
 const ORDER_RULES = [withPauseBeforeClock, withLossFirst, withLossBeforeOldDelays, withLongerFirst, withLossBeside, withDamageBeside,
     withFaultBeside, withOtherCrash, withRecovery, withRecentBeside, withNotedFaults];
 
+/* Many similar reasons must not take the place of an alternative. */
+function firstReasons(reasons, count) {
+    const alternatives = reasons.slice(1).filter(({ isAlternative }) => isAlternative);
+    const kept = new Set([...new Set([reasons[0], ...alternatives, ...reasons])].slice(0, count));
+    return reasons.filter((reason) => kept.has(reason));
+}
+
 /* The reasons of a violation, the best one first. */
 function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
     const isOutlasted = ({ kind, m }) => kind === 'late' && run.messageEnd[m] >= 0 && scene.isWaiting && lastingFaults(violation, '') !== '';
     const sorted = [...oddMessages(run, scene).filter((reason) => !isOutlasted(reason)), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
-    return ORDER_RULES.reduce((reasons, rule) => rule(run, scene, reasons), sorted).slice(0, 8 * REASONS_MAX)
+    const told = firstReasons(ORDER_RULES.reduce((reasons, rule) => rule(run, scene, reasons), sorted), 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
-        .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i)
-        .slice(0, REASONS_MAX);
+        .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i);
+    return firstReasons(told, REASONS_MAX);
 }
 
 /* ---------------------------------------------------------------------------------- in words */

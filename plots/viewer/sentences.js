@@ -269,7 +269,9 @@ function processInWords(run, index) {
     const call = readable(fieldOf(run, index, 'call')?.slice(1, -1) ?? '');
     const condition = systemAt(run, index).processes.get(`${node},${process}`)?.condition;
     const isAtEnd = index > run.kind.findLastIndex((kind) => kind !== KIND.PROCESS) && run.at[index] >= run.about.ended && !isDown(run, node, index);
-    const when = isAtEnd ? 'at the end of the run' : 'just before a crash or a kill on its node';
+    const death = isDown(run, node, index) ? 'the crash of' : isPartOfRun(run) ? 'a crash or a kill on' : 'a kill on';
+    const when = isAtEnd ? 'at the end of the run' : `at ${death} its node`;
+    const stays = isAtEnd ? 'still waits in' : 'is still in'; /* a call that never blocks also takes time */
     if (condition) {
         return { who: name, text: `still waits for ${nameOfObject(condition)} ${when}`, tone: 'lost' };
     }
@@ -283,6 +285,6 @@ function processInWords(run, index) {
         : label === 'BEFORE_CALL' ? `has not ended ${when}; its next call would be ${last}`
         : label === 'REPEATS' ? `is still in a loop with ${last} ${when}`
         : label === 'CONTINUES' ? `has not ended ${when}; its last call is ${last}` /* that call can be over */
-        : `${resource ? `still requests resource ${resource}` : `still waits in ${call}`} ${when}`;
+        : `${resource ? `still requests resource ${resource}` : `${stays} ${call}`} ${when}`;
     return { who: name, text, tone: isAtEnd || ['WAITS', 'REPEATS'].includes(label) ? 'lost' : 'quiet' };
 }

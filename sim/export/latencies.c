@@ -2,12 +2,11 @@
  * to know what is usual. */
 #include "export/export.h"
 
-enum { NODES_MAX = 32 };
+#include "base/duration.h"
 
-static bool has_relays(const world *w, uint32_t from, uint32_t to)
-{
-    return from != to && world_route_links(w) != 1 && !world_has_link(w, from, to);
-}
+#include <stdlib.h>
+
+enum { NODES_MAX = 32 };
 
 /* A message that `accepts` refuses has arrived, but no record says when. */
 static bool can_refuse(const world_config *config)
@@ -26,8 +25,22 @@ static bool is_known(const world *w, uint32_t from, uint32_t to)
     const link_quality *link = world_quality(w, from, to);
     return service->kind == DISTRIBUTION_FIXED && service->a == 0 &&
            link->base.kind == DISTRIBUTION_FIXED && link->bytes_per_second == 0 &&
-           link->uplink == 0 && link->downlink == 0 && !has_relays(w, from, to) &&
-           !can_refuse(world_config_of(w));
+           link->uplink == 0 && link->downlink == 0 && !can_refuse(world_config_of(w));
+}
+
+/* `hops`: see world_next_hops(). */
+static int64_t latency_of_route(const world *w, const uint32_t *hops, uint32_t from, uint32_t to)
+{
+    int64_t sum = 0;
+    do {
+        const uint32_t next = hops ? hops[from] : to;
+        if (next == NOBODY || !is_known(w, from, next)) {
+            return 0;
+        }
+        sum = duration_after(sum, world_usual_latency(w, from, next));
+        from = next;
+    } while (from != to);
+    return sum;
 }
 
 GArray *export_latencies(const export_about *about, const world *w)
@@ -37,11 +50,13 @@ GArray *export_latencies(const export_about *about, const world *w)
     if (about->latency_count > 0) { /* of a trace: its world has no network */
         return g_array_append_vals(all, about->latencies, (guint)about->latency_count);
     }
-    for (uint32_t from = 0; from < nodes; from++) {
-        for (uint32_t to = 0; to < nodes; to++) {
-            int64_t latency = is_known(w, from, to) ? world_usual_latency(w, from, to) : 0;
-            g_array_append_val(all, latency);
+    g_array_set_size(all, nodes * nodes);
+    for (uint32_t to = 0; to < nodes; to++) {
+        uint32_t *hops = world_next_hops(w, to);
+        for (uint32_t from = 0; from < nodes; from++) {
+            g_array_index(all, int64_t, from *nodes + to) = latency_of_route(w, hops, from, to);
         }
+        free(hops);
     }
     return all;
 }

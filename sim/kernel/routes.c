@@ -89,6 +89,11 @@ static uint32_t *compute_row(const world *w, uint32_t to)
     return row;
 }
 
+uint32_t *world_next_hops(const world *w, uint32_t to)
+{
+    return w->forwards ? compute_row(w, to) : NULL;
+}
+
 uint32_t route_next(const world *w, uint32_t from, uint32_t to)
 {
     if (w->routes == NULL) {

@@ -385,6 +385,9 @@ int64_t world_service_tour(const world *w);
 int64_t world_backlog(const world *w);
 /* No message passes more links on its way than this; 1 without routing. */
 uint32_t world_route_links(const world *w);
+/* For each node, the next one on its route to `to`, or NOBODY; to be freed with free(). NULL: there
+ * is no routing. Unlike a message, this costs the run no effort, so observers can call it. */
+uint32_t *world_next_hops(const world *w, uint32_t to);
 /* Messages that could be lost or damaged by chance, and how many of them were. A sync that can fail
  * by chance counts as a message to the disk. */
 typedef struct message_luck {

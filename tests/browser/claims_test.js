@@ -20,6 +20,18 @@ function causesOf(run) {
     return [before, ...others, lasting].filter(Boolean).join('; ');
 }
 
+function longRoutesAreNoCause() {
+    const causes = (name, keys) => causesOf(runOfText(name, `return scenario { routing = "shortest", ${keys} }`));
+    const token = 'nodes = 6, run = mutex.suzuki_kasami { regenerate = "190ms" }, workload = lock_clients { hold = "20ms", entries = 2 }';
+    const cut = 'faults = { at("30ms", cut(1, 2, { lasts = "20ms" })) }';
+    equal([causes('ring', `${token}, ${cut}, topology = ring(), links = { latency = "2ms" }`),
+        causes('long_link', `${token}, ${cut}, topology = full(), links = { latency = "2ms", link(2, 5, { latency = "6ms" }) }`)],
+    Array(2).fill('the link from node 1 to node 2 was cut at 30.0 ms'), 'the usual time of a route or of a long link does not hide a cut');
+    equal(causes('relay', `nodes = 3, topology = line(), faults = { at("10ms", crash(1)) },
+        run = mutex.ricart_agrawala { failure_detector = failure_detector.heartbeat { interval = "20ms", timeout = "50ms", all_nodes = true } },
+        workload = lock_clients { clients = { 0, 2 }, start = "100ms", hold = "20ms", entries = 1 }`), 'node 1 crashed at 10.0 ms', 'the crash of a relay explains a wrong suspicion');
+}
+
 function storyKeepsOrder() {
     const steps = runOfText('order', `local a = algorithm { name = "a", provides = "a", requests = { ON = {}, OFF = {} },
             on_request = { ON = function() end, OFF = function() end } }
@@ -731,4 +743,4 @@ module.exports = { theFirstCrashHasLostTheHolder, aMissedDelayedMessageIsACause,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted,
     sentencesTellEqualNamesApart, fieldsMeanOnlyWhatIsDeclared,
     holdersExplainOnlyTheirWaits, holdersDoNotWait, onlyLinksOfTheTopologyAreDrawn, slowLinksKeepTheirMessage, firstDriftIsNamed, idleSyncIsNotTold,
-    processesHoldFromTheirGrant };
+    processesHoldFromTheirGrant, longRoutesAreNoCause };

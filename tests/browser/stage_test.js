@@ -256,8 +256,16 @@ function endedProcessesStayEnded() {
 
 function killersDoNotWait() {
     const run = runOfProcesses('pipe', 'local r = p:pipe() local kid = p:fork(function(c) c:read(r) end) p:sleep("1ms") p:kill(kid)');
-    equal(sentencesOf(run, /or a kill/), ['a has not ended just before a crash or a kill on its node; its last call is p:kill(...)', 'a.1 still waits in p:read(pipe 3) just before a crash or a kill on its node'],
+    equal(sentencesOf(run, /at a kill/), ['a has not ended at a kill on its node; its last call is p:kill(...)', 'a.1 is still in p:read(pipe 3) at a kill on its node'],
         'a process that continues is not said to wait');
+}
+
+function robustMutexesCanBeLost() {
+    const isUnusable = (repair) => {
+        const run = runOfProcesses('shared_memory', `local m = p:mutex("m", { robust = true }) p:fork(function(c) c:lock(m) end) p:wait() p:lock(m) ${repair} p:unlock(m)`);
+        return Boolean(viewer.systemAt(run, run.count - 1).objects.find(({ kind }) => kind === 'mutex').isUnusable);
+    };
+    equal([isUnusable(''), isUnusable('p:consistent(m)')], [true, false], 'a robust mutex is not free if it was unlocked without p:consistent()');
 }
 
 function stoppedProcessesDoNotWait() {
@@ -537,4 +545,4 @@ module.exports = { processesWithoutCallsEnd, stageInventsNoWordAndNoName,
     copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
     framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario,
     fileLocksBelongToDescriptors, pipesShowWhatIsKnown, namesAreNoData, endedProcessesStayEnded, killersDoNotWait,
-    stoppedProcessesDoNotWait, rowsNameAllChildren, recursiveMonitorsStayLocked, timeoutsLeadToTheMonitor };
+    robustMutexesCanBeLost, stoppedProcessesDoNotWait, rowsNameAllChildren, recursiveMonitorsStayLocked, timeoutsLeadToTheMonitor };
