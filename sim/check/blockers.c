@@ -370,11 +370,15 @@ static const char *method_of(const descriptors *d, const caller *c, const open_e
     return map_find(&d->monitors, end->object) ? "enter" : tries ? "try_lock" : "lock";
 }
 
-/* "p:try_lock(mutex m)" */
-static char *call_words(const descriptors *d, const caller *c, const open_end *end)
+/* "p:try_lock(mutex m)", "p:test_and_set(word 1 of segment m)" */
+static char *call_words(const descriptors *d, const caller *c, const open_end *end, uint32_t word)
 {
     char *name = descriptors_name(d, end->object);
-    char *words = g_strdup_printf("p:%s(%s)", method_of(d, c, end), name ? name : "...");
+    char part[32] = "";
+    if (name && dasim_is_access(c->failed_op)) {
+        g_snprintf(part, sizeof part, "word %" PRIu32 " of ", word);
+    }
+    char *words = g_strdup_printf("p:%s(%s%s)", method_of(d, c, end), part, name ? name : "...");
     g_free(name);
     return words;
 }
@@ -415,7 +419,7 @@ char *blockers_of_try(blocker_sets *sets, uint32_t node, uint32_t index, guint n
                 set_owner(sets, taken_as_lock(d, end->object, target->word), out);
                 out->can_be_request = !dasim_is_update(c->failed_op);
             }
-            return call_words(d, c, end);
+            return call_words(d, c, end, target->word);
         }
     }
     return NULL;

@@ -68,12 +68,16 @@ static void append_holders(const process_graph *g, GString *text, const process 
         }
     }
     append_unnamed(text, count);
+    if (count == 0 && p->blocked.is_abandoned) { /* no record has the name of the owner */
+        g_string_append_printf(text, ", whose owner ended at %s",
+                               duration_format(p->blocked.ended_at).text);
+        return;
+    }
     bool is_own = count == 1 && nth_blocker(g, p, 0, &holder) && holder == p;
-    g_string_append(text, is_own                    ? " holds itself"
-                          : count > 1               ? " hold"
-                          : count > 0               ? " holds"
-                          : p->blocked.is_abandoned ? ", whose owner has ended"
-                                                    : ", which no process holds");
+    g_string_append(text, is_own      ? " holds itself"
+                          : count > 1 ? " hold"
+                          : count > 0 ? " holds"
+                                      : ", which no process holds");
     if (p->body.awaits == AWAITS_RESOURCE && count == 0 &&
         wait_graph_last_end(g->locks, p->body.object).at.at > p->hopeless.at) {
         g_string_append(text, " at the end");

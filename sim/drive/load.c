@@ -116,10 +116,19 @@ int64_t load_busy_until(const client_load *self, const world *w)
     return s.last;
 }
 
+static int64_t on_slow_clock(int64_t time)
+{
+    return duration_after(time, time);
+}
+
 int64_t load_patience(const world_config *config)
 {
-    int64_t longest = stack_longest_duration(config);
-    return duration_after(longest, longest); /* clocks can be slow */
+    return on_slow_clock(stack_longest_duration(config));
+}
+
+int64_t load_patience_of(const component_config *component)
+{
+    return on_slow_clock(component_longest_duration(component));
 }
 
 int64_t load_timeouts_in_a_row(const world *w)

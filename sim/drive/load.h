@@ -140,6 +140,7 @@ uint32_t load_choose(world *w, load_pick pick, uint32_t purpose, uint32_t node, 
  * component can read its clock, which nobody sees, to find out whether a lease has expired. The
  * durations are among its parameters; this is twice the longest of them. */
 int64_t load_patience(const world_config *config);
+int64_t load_patience_of(const component_config *component); /* the same for one of them */
 /* At least as much, because timeouts can follow each other: the longest one of each component, and
  * all of them once more for each node that is down or paused now; on the slowest clock. */
 int64_t load_timeouts_in_a_row(const world *w);

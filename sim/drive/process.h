@@ -212,13 +212,14 @@ typedef struct process_status {
     uint8_t kill;          /* the `cause` for before_death() of a kill that will end it; 0: none */
     bool has_timeout;      /* WAITS: it has expired, but the node has not handled that yet */
     process_awaits awaits;
-    operation_kind kind; /* of its last operation that blocks */
-    uint32_t object;     /* LOCK: the resource; CALL, ASK, HEAR: the component; AWAIT: as in the
+    operation_kind kind;      /* of its last operation that blocks */
+    operation_kind loop_kind; /* REPEATS: the same, or that of the call before its sleep */
+    uint32_t object; /* LOCK: the resource; CALL, ASK, HEAR: the component; AWAIT: as in the
                           * operation */
-    uint32_t call;       /* ASK, HEAR: as in the operation */
-    uint32_t holder;     /* as in a process_body */
-    uint32_t index;      /* on its node, as in the calls */
-    uint32_t parent;     /* NOBODY: none */
+    uint32_t call;   /* ASK, HEAR: as in the operation */
+    uint32_t holder; /* as in a process_body */
+    uint32_t index;  /* on its node, as in the calls */
+    uint32_t parent; /* NOBODY: none */
     int64_t since;
     uint64_t steps;  /* that it has made */
     uint64_t record; /* the last one before it began to wait; ENDED: the cause of its end */

@@ -280,6 +280,13 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
         last_change since = process_loop_since(self, w, id);
         out->since = since.at;
         out->record = out->awaits == AWAITS_NOTHING ? p->cause : since.record;
+        const operation_kind look = (operation_kind)p->loop.last_look;
+        const bool is_known = look == OPERATION_CALL
+                                  ? p->loop.has_descriptor
+                                  : look == OPERATION_AWAIT || look == OPERATION_LEADER;
+        out->loop_kind = out->kind == OPERATION_SLEEP && out->awaits != AWAITS_NOTHING && is_known
+                             ? look
+                             : out->kind;
     }
     return true;
 }
@@ -340,12 +347,13 @@ processes *processes_new(world *w, const processes_config *config)
     self->channels = find_channels(w);
     for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
         self->known_channels[i] = meetings_find_channel(world_config_of(w)->stack[i].algorithm);
+        self->patience[i].time = load_patience_of(&world_config_of(w)->stack[i]);
+        self->patience[i].components = 1u << i | stack_used_by(world_config_of(w), i);
     }
     self->mutex = find_component(w, DASIM_MUTEX);
     self->memory = find_component(w, DASIM_MEMORY);
     self->election = find_component(w, DASIM_ELECTION);
     self->resources = world_config_of(w)->resources;
-    self->patience = load_patience(world_config_of(w));
     sort_by_host(self, world_nodes(w));
     driver d = {.self = self,
                 .state_bytes = sizeof(process_state) + self->count * sizeof(process) +

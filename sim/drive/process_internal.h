@@ -90,6 +90,7 @@ typedef struct process_loop {
     last_change rests;              /* the last of these sleeps in a new line; `count` is 0 */
     last_change began;              /* the first look after the last step that was none */
     uint64_t has_looked;            /* since that step */
+    uint64_t last_look;             /* the operation_kind of the last step that was no sleep */
     uint64_t can_change;            /* the same as in a period, for the last step */
     uint64_t repeats;               /* process_repeats() at the last step */
     uint64_t used_at;               /* the last of `steps` that has used something up; 0: none */
@@ -191,10 +192,13 @@ struct processes {
     client_load load; /* first */
     processes_config config;
     uint32_t resources;
-    uint32_t count;                   /* with the slots for children */
-    uint32_t channels;                /* bit by component */
-    GByteArray *request;              /* buffer for a call with its text */
-    int64_t patience;                 /* see process_repeat.c */
+    uint32_t count;      /* with the slots for children */
+    uint32_t channels;   /* bit by component */
+    GByteArray *request; /* buffer for a call with its text */
+    struct {
+        int64_t time;                 /* load_patience_of() */
+        uint32_t components;          /* a bit for this one, and for each that it uses */
+    } patience[STACK_MAX];            /* see process_repeat.c */
     uint32_t mutex, memory, election; /* components; STACK_MAX: there is none */
     const struct known_channel *known_channels[STACK_MAX]; /* by component; NULL: not known */
     uint32_t hosts;

@@ -20,7 +20,7 @@
  * A component can change its answer because time passes, for example when a lease ends. It reads
  * the clock for this, which nobody sees; but the durations are among its parameters. So a loop that
  * asks components must go on for longer than all of these, unless all its answers are final, such
- * as the end of a stream, or no component has used its clock or a timer. A component of the user
+ * as the end of a stream. A component does not count if neither it nor one that it uses has used its clock or a timer. A component of the user
  * can have any limit in its code. So such a loop is not certain if this component has used its
  * clock or a timer, or if its state changes or messages are sent in each period.
  *
@@ -131,6 +131,18 @@ static uint64_t states_of_user(const processes *self, const world *w)
     return sum;
 }
 
+/* As load_patience(), but without the components that have not noticed any time so far. */
+static int64_t patience_of(const processes *self, const world *w)
+{
+    int64_t longest = 0;
+    for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
+        if (self->patience[i].time > longest && measure_time(w, self->patience[i].components)) {
+            longest = self->patience[i].time;
+        }
+    }
+    return longest;
+}
+
 /* The answers of components would have changed by now if time alone could change them. */
 static bool has_lasted(const processes *self, const world *w, uint32_t id)
 {
@@ -138,11 +150,12 @@ static bool has_lasted(const processes *self, const world *w, uint32_t id)
     if (l->looks.can_change && user_measures_time(self, w)) {
         return false;
     }
-    if (!l->looks.can_change || self->patience == 0 || !measure_time(w, UINT32_MAX)) {
+    const int64_t patience = l->looks.can_change ? patience_of(self, w) : 0;
+    if (patience == 0) {
         return true;
     }
     int64_t lasted = world_now(w) - process_loop_since(self, w, id).at;
-    return lasted > self->patience && lasted - self->patience > load_set_back(w);
+    return lasted > patience && lasted - patience > load_set_back(w);
 }
 
 /* A checksum of the positions of other loops. To limit the time, it has only the next few. */
@@ -326,6 +339,7 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
         l->sleep_lines |= line;
     } else {
         l->sleep_lines = 0;
+        l->last_look = o->kind;
         l->began = l->has_looked ? l->began : now;
         l->has_looked = true;
     }
@@ -486,7 +500,7 @@ int64_t processes_certain_at(const processes *self, const world *w)
     for (uint32_t id = 0; id < self->count && !user_measures_time(self, w); id++) {
         const process *p = &process_state_of(self, w)->processes[id];
         if (process_is_alive(p) && p->loop.looks.length > 0 && !has_lasted(self, w, id)) {
-            const int64_t wait = duration_after(self->patience, load_set_back(w));
+            const int64_t wait = duration_after(patience_of(self, w), load_set_back(w));
             last = MAX(last, duration_after(process_loop_since(self, w, id).at, wait));
         }
     }

@@ -7,7 +7,7 @@
 static char *call_words(const scenario *s, uint32_t process, const process_status *status)
 {
     const dasim_algorithm *asked = s->world.stack[MIN(status->object, STACK_MAX - 1u)].algorithm;
-    switch (status->kind) {
+    switch (status->step == PROCESS_REPEATS ? status->loop_kind : status->kind) {
     case OPERATION_CALL:
         return scenario_process_call(s, process);
     case OPERATION_ASK:

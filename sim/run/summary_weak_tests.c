@@ -371,7 +371,7 @@ static void put_unstarted_node(page *p, const scenario *s, const run_result *r)
         if (world_incarnation(r->world, node) == 0) {
             put_remark(p, "late_clients", "weak test",
                        g_strdup_printf("node %" PRIu32 " has never started, so it has had no "
-                                       "client; a node of `late` needs join(%" PRIu32
+                                       "part in the run; a node of `late` needs join(%" PRIu32
                                        ") before the workload ends",
                                        node, node));
             return;

@@ -95,3 +95,20 @@ Test (polling, a_loop_that_a_timeout_can_end_is_given_the_duration_that_decides_
     cr_expect(words && strstr(words, "if they are stuck, set it to more than 254 s"), "%s", words);
     outcome_clear(&o);
 }
+
+Test (polling, a_loop_is_named_by_its_call_and_an_unused_module_cannot_end_it) {
+    for (uint64_t seed = 1; seed <= 4; seed++) {
+        outcome o = perform(
+            "return scenario { nodes = 1, "
+            "run = { channel.pipe {}, channel.shared_memory {}, channel.socket {} }, processes = { "
+            "process(0, function(p) local r = p:pipe() "
+            "repeat until p:read(r, 1, { timeout = '100us' }) end), "
+            "process(0, function(p) local s = p:semaphore('s', 0) "
+            "while not p:try_wait(s) do p:sleep('100us') end end) } }",
+            seed, NULL);
+        const finding *found = &verdict_of(&o, "every_process_ends")->finding;
+        cr_expect_eq(found->verdict, VERDICT_VIOLATED);
+        cr_expect(strstr(found->reason, "loop with p:try_wait(semaphore s)"), "%s", found->reason);
+        outcome_clear(&o);
+    }
+}

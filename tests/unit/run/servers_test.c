@@ -358,7 +358,7 @@ Test (servers, a_deadlock_beside_a_server_is_not_advised_to_serve) {
 
 Test (servers, may_spin_only_if_the_holder_can_continue) {
     expect_verdict("", ON(0, WORDS TAKES(0)) LATER(TAKES(0)), VERDICT_VIOLATED,
-                   "p:test_and_set(segment l), which p1 held when it ended");
+                   "p:test_and_set(word 0 of segment l), which p1 held when it ended");
     expect_verdict("",
                    LATER(TAKES(0) " p:sleep('5ms')" TAKES(1))
                        LATER(TAKES(1) " p:sleep('5ms')" TAKES(0)),
@@ -575,7 +575,7 @@ Test (servers, a_connection_with_an_unknown_peer_is_no_deadlock_before_a_crash) 
 #define ABANDONS ON(0, "p:lock(p:mutex('m'))") ON(0, "p:sleep('1ms') p:lock(p:mutex('m'))")
 
 Test (servers, a_crash_does_not_hide_a_wait_without_a_cycle) {
-    expect_verdict(CRASH, ABANDONS, VERDICT_VIOLATED, "whose owner has ended");
+    expect_verdict(CRASH, ABANDONS, VERDICT_VIOLATED, "whose owner ended at 613 ns");
     expect_verdict(CRASH, LOCKS("x", "x", ""), VERDICT_VIOLATED, "which it holds itself");
     expect_verdict(CRASH, WAITS, VERDICT_VIOLATED, "this lasted until the crash");
     expect_verdict(CRASH, ON(0, WORDS TAKES(0) TAKES(0)), VERDICT_INCONCLUSIVE,
