@@ -202,6 +202,10 @@ static bool check_words(const command *c, const arguments *a, guint min, guint m
                  c->arguments);
         return false;
     }
+    if (g_ptr_array_find_with_equal_func(a->words, "", g_str_equal, NULL)) {
+        complain("an argument is empty; usage: dasim %s %s", c->name, c->arguments);
+        return false;
+    }
     return true;
 }
 

@@ -181,6 +181,11 @@ static char *show_progress(void *self)
     return NULL;
 }
 
+static bool has_failed_module(const run_result *r)
+{
+    return r->status == RUN_CRASH || (r->status == RUN_CHECK && world_failure(r->world));
+}
+
 static int run_with(scenario *s, uint64_t seed, outputs *o)
 {
     GError *error = NULL;
@@ -217,7 +222,7 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
         cli_set_complete();
     }
     int status = write_result(s, r, o) ? r->exit_status : EXIT_FILE;
-    if (r->status == RUN_CALLBACK || (o->quiet && r->status == RUN_CRASH)) {
+    if (r->status == RUN_CALLBACK || (o->quiet && has_failed_module(r))) {
         complain("%s", r->explanation);
     }
     run_result_free(r);
@@ -288,18 +293,21 @@ static char *uploaded_link(const char *path, const char *scenario_file)
     return link;
 }
 
-/* A stranger can upload a link to any file or folder, and a pipe that nobody reads. */
+/* A stranger can upload a link to any file or folder, a pipe that nobody reads, and a device. */
 static bool is_safe_output(const char *file, const char *scenario_file)
 {
     struct stat status;
     char *link = uploaded_link(file, scenario_file);
-    bool is_pipe = lstat(file, &status) == 0 && S_ISFIFO(status.st_mode);
-    bool is_safe = link == NULL && !is_pipe;
+    const mode_t mode = lstat(file, &status) == 0 ? status.st_mode : 0;
+    const bool is_of_system =
+        g_str_has_prefix(file, "/dev/") && !strchr(file + strlen("/dev/"), '/');
+    const bool is_device = (S_ISCHR(mode) || S_ISBLK(mode)) && !is_of_system;
+    bool is_safe = link == NULL && !S_ISFIFO(mode) && !is_device;
     if (link) {
         complain("%s is a link; --untrusted does not write through links", link);
-    } else if (is_pipe) {
-        complain("%s is a pipe; --untrusted writes only to files, and to standard output (-)",
-                 file);
+    } else if (!is_safe) {
+        complain("%s is a %s; --untrusted writes only to files, and to standard output (-)", file,
+                 is_device ? "device" : "pipe");
     }
     g_free(link);
     return is_safe;

@@ -200,6 +200,12 @@ static int shrink_file(const arguments *a, uint64_t seed, uint64_t runs)
         status =
             late_output_fits_data(s) && knows_property(s, violated) ? EXIT_AS_EXPECTED : EXIT_USAGE;
     }
+    if (s && status == EXIT_AS_EXPECTED && seed > INT64_MAX) {
+        complain(
+            "--seed is too large for the new file: the `seed` of a scenario is at most %" PRId64,
+            INT64_MAX);
+        status = EXIT_USAGE;
+    }
     if (s && status == EXIT_AS_EXPECTED && !g_file_test(name, G_FILE_TEST_EXISTS)) {
         status = cli_check_output(name, OUTPUT_SCENARIO); /* its folder can be read-only */
     }

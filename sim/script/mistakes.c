@@ -427,6 +427,27 @@ static void find_unused_variable(const script *s)
     }
 }
 
+/* For tables[param("topology", "line")], after a --set with a wrong name. */
+static void find_missing_choice(const script *s, const source *text, const source_variable *v)
+{
+    missing_key key;
+    for (guint i = 0; s->out->missing_key == NULL && i < s->out->params->len; i++) {
+        const scenario_param *p = &g_array_index(s->out->params, scenario_param, i);
+        if (p->is_set && p->is_string &&
+            source_missing_choice(text, v, p->fallback, p->value, &key)) {
+            char words[400], advice[96] = "";
+            if (key.meant[0]) {
+                g_snprintf(advice, sizeof advice, "; did you mean '%s'?", key.meant);
+            }
+            g_snprintf(words, sizeof words,
+                       "the parameter %.64s is '%s', but the table `%s` that line %d reads has no "
+                       "such key%s",
+                       p->name, key.name, v->name, source_line(text, key.at), advice);
+            s->out->missing_key = script_keep(s->L, words);
+        }
+    }
+}
+
 /* Only a remark: a key can be optional. */
 static void find_missing_key(const script *s)
 {
@@ -443,6 +464,7 @@ static void find_missing_key(const script *s)
                        v.name, key.name, source_line(&text, key.at), key.meant);
             s->out->missing_key = script_keep(s->L, words);
         }
+        find_missing_choice(s, &text, &v);
     }
 }
 

@@ -109,6 +109,31 @@ bool source_missing_key(const source *s, const source_variable *v, missing_key *
     return is_closed && has_found;
 }
 
+bool source_missing_choice(const source *s, const source_variable *v, const char *usual,
+                           const char *chosen, missing_key *found)
+{
+    GPtrArray *keys = v->name[0] && strlen(chosen) < sizeof found->name ? keys_of(s, v) : NULL;
+    if (keys == NULL) {
+        return false;
+    }
+    found->at = SOURCE_NOWHERE;
+    bool can_miss = g_ptr_array_find_with_equal_func(keys, usual, g_str_equal, NULL);
+    source_token t, last = {0};
+    for (size_t at = 0; can_miss && next_token(s, at, &t); last = t) {
+        at = t.at + t.size;
+        can_miss = !source_is_spent(s) && !token_is(s, &t, chosen) && !token_is_text(s, &t, chosen);
+        if (found->at == SOURCE_NOWHERE && token_is(s, &last, v->name) && token_is(s, &t, "[")) {
+            found->at = t.at;
+        }
+    }
+    const char *meant =
+        can_miss ? nearest_name(chosen, (const char *const *)keys->pdata, keys->len) : NULL;
+    g_strlcpy(found->name, chosen, sizeof found->name);
+    g_strlcpy(found->meant, meant ? meant : "", sizeof found->meant);
+    g_ptr_array_free(keys, TRUE);
+    return can_miss && found->at != SOURCE_NOWHERE;
+}
+
 /* `at` is after the word one_of. Names that the source computes can be any name. */
 static bool can_list_text(const source *s, size_t at, const char *text)
 {
