@@ -1,5 +1,6 @@
 #include "observe/pairing.h"
 
+#include "base/digest.h"
 #include "base/map.h"
 #include "base/rng.h"
 #include "base/service.h"
@@ -193,7 +194,7 @@ static uint64_t hash_values(const pairing *p, const record *r, const dasim_field
         const int64_t value = field_value(r->body, &fields[i], offset, n);
         const char *name = by_name && fields[i].values ? field_value_name(&fields[i], value) : NULL;
         hash = rng_mix(hash ^ RNG_SECRET_0,
-                       (name ? g_str_hash(name) : (uint64_t)value) ^ RNG_SECRET_1);
+                       (name ? digest_of(name, strlen(name)).low : (uint64_t)value) ^ RNG_SECRET_1);
     }
     return hash;
 }

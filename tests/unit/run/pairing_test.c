@@ -314,3 +314,16 @@ Test (pairing, an_answer_finds_its_cause_among_hundreds_of_requests_in_flight) {
         "duration = '2s', faults = { every('1ms', request(1, 'JOB')), drop('M', nth(1)) } }",
         "response_ns", "800000000");
 }
+
+Test (pairing, keys_with_the_same_short_hash_are_different) { /* that of g_str_hash() */
+    outcome o = perform(
+        "local key = { key = one_of('ar', 'c0') }\n"
+        "local a = algorithm { name = 'a', requests = { GET = key }, indications = { GOT = key },\n"
+        "answers = { GET = 'GOT' }, promises = { 'every_request_answered' },\n"
+        "on_request = { GET = function(me) me:indicate('GOT', { key = 'ar' }) end } }\n"
+        "return scenario { nodes = 1, run = a {}, duration = '1s',\n"
+        "faults = { at('1ms', request(0, 'GET', { key = 'c0' })) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_request_answered")->finding.verdict, VERDICT_VIOLATED);
+    outcome_clear(&o);
+}
