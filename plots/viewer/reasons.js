@@ -10,6 +10,7 @@
  *   node that was overtaken, is the only such origin of a message that is missing. But if two indications contradict each
  *   other, a delayed message that one of their nodes has missed counts like a lost one.
  * - A message that has needed only the usual time of its long link or route comes after all faults, and only if it was missed or has led to the violation.
+ *   That does not apply while a node of the violation still lacks it.
  * - A message is not late for a violation of safety if it was sent at the same time: no latency would have been short enough.
  * - If a node crashes several times between the grants to two holders, the first crash comes first: it has lost the earlier grant.
  * - Of the messages in flight, one that was overtaken by the message that caused the violation comes first.
@@ -407,7 +408,7 @@ function oddMessages(run, scene) {
         } else if (own === 0 && scene.reach[from] < 0 && !isDelayed(run, m, latency)) {
             continue;
         } else if (latency > late && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
-            const isUsual = end >= 0 && usualOnLink(run, m) > 0 && !isDelayed(run, m, latency);
+            const isUsual = end >= 0 && usualOnLink(run, m) > 0 && !isDelayed(run, m, latency) && (isOver || !scene.nodes.includes(to));
             if (!isUsual || isAbsent || scene.steps.includes(sent)) {
                 const more = Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20);
                 add('late', more + (isUsual ? WEIGHTS.longWay - WEIGHTS.late : 0));
