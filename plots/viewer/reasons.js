@@ -241,10 +241,17 @@ function cutsSends(run, scene, { what, node, from }) {
     return isInHandler && !scene.isLasting && run.node[last] === node && last <= scene.reach[node];
 }
 
+/* Has a timeout led to the violation while a message waited at this paused node? That can be the token which the others miss. */
+function holdsBack(run, scene, { what, node, to, lasts }) {
+    const waits = (sent, m) => sent < scene.lastTimer && run.peer[sent] === node && !isBackground(run, sent) && !hasOtherSubject(run, scene, m) &&
+        (run.messageEnd[m] < 0 || run.messageEnd[m] > scene.index);
+    return what === 'paused' && scene.hasTimedOut && scene.hasHolders && (lasts || to > scene.index) && run.messageSend.some(waits);
+}
+
 /* Can the fault have influenced the violation? A node that had done nothing before it crashed has lost nothing. */
 function matters(run, scene, fault) {
     const { reach, nodes } = scene, { node, what, from } = fault;
-    if (isNamedBy(run, scene.named, fault) || keepsAway(run, scene, fault) || cutsSends(run, scene, fault)) {
+    if (isNamedBy(run, scene.named, fault) || keepsAway(run, scene, fault) || cutsSends(run, scene, fault) || holdsBack(run, scene, fault)) {
         return true;
     }
     if (node < 0 || what === 'cut' || (what === 'down' && run.ordinal[from] <= 2) || isIdlePause(run, fault)) {

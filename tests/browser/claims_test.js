@@ -27,6 +27,9 @@ function longRoutesAreNoCause() {
     equal([causes('ring', `${token}, ${cut}, topology = ring(), links = { latency = "2ms" }`),
         causes('long_link', `${token}, ${cut}, topology = full(), links = { latency = "2ms", link(2, 5, { latency = "6ms" }) }`)],
     Array(2).fill('the link from node 1 to node 2 was cut at 30.0 ms'), 'the usual time of a route or of a long link does not hide a cut');
+    equal(causes('held_token', `nodes = 4, topology = ring(), run = mutex.suzuki_kasami { regenerate = "200ms" },
+        workload = lock_clients { hold = "20ms", entries = 2 }, faults = { at("3ms", pause(2, { lasts = "250ms" })) }`), 'node 2 was paused from 3.00 ms to 253 ms',
+    'a pause counts if the token waits at its node');
     equal(causes('relay', `nodes = 3, topology = line(), faults = { at("10ms", crash(1)) },
         run = mutex.ricart_agrawala { failure_detector = failure_detector.heartbeat { interval = "20ms", timeout = "50ms", all_nodes = true } },
         workload = lock_clients { clients = { 0, 2 }, start = "100ms", hold = "20ms", entries = 1 }`), 'node 1 crashed at 10.0 ms', 'the crash of a relay explains a wrong suspicion');
