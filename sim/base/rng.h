@@ -17,8 +17,9 @@ typedef struct rng_key {
 static inline uint64_t rng_mix(uint64_t a, uint64_t b); /* 64 x 64 -> 128 multiply and fold */
 
 /* For checksums that stand for a value. rng_mix() is nearly linear, so sums of its results for
- * similar values are often equal. These two are not: rng_scramble() is a step of SplitMix64 (Steele,
- * Lea and Flood, OOPSLA 2014), and rng_combine() adds a word to the checksum of a sequence. */
+ * similar values are often equal. These two are not: rng_scramble() is a step of SplitMix64
+ * (Steele, Lea and Flood, OOPSLA 2014), and rng_combine() adds a word to the checksum of a
+ * sequence. */
 static inline uint64_t rng_scramble(uint64_t x);
 static inline uint64_t rng_combine(uint64_t sum, uint64_t word);
 

@@ -20,9 +20,10 @@
  * A component can change its answer because time passes, for example when a lease ends. It reads
  * the clock for this, which nobody sees; but the durations are among its parameters. So a loop that
  * asks components must go on for longer than all of these, unless all its answers are final, such
- * as the end of a stream. A component does not count if neither it nor one that it uses has used its clock or a timer. A component of the user
- * can have any limit in its code. So such a loop is not certain if this component has used its
- * clock or a timer, or if its state changes or messages are sent in each period.
+ * as the end of a stream. A component does not count if neither it nor one that it uses has used
+ * its clock or a timer. A component of the user can have any limit in its code. So such a loop is
+ * not certain if this component has used its clock or a timer, or if its state changes or messages
+ * are sent in each period.
  *
  * A timeout changes nothing only if the attempts together are like one long wait. So it is with a
  * resource, as long as the request of the node is pending. A grant that comes too late ends this

@@ -176,9 +176,10 @@ typedef struct exporter {
     uint64_t (*size)(const void *self);
 } exporter;
 
-/* The usual latency of all links and routes in ns, by sender and then by receiver, as int64_t. Empty if there
- * are more than 32 nodes. 0: unknown, because the time until a message is handled also depends on
- * a service time, a limited rate, a random `base` or `accepts`. The caller frees it. */
+/* The usual latency of all links and routes in ns, by sender and then by receiver, as int64_t.
+ * Empty if there are more than 32 nodes. 0: unknown, because the time until a message is handled
+ * also depends on a service time, a limited rate, a random `base` or `accepts`. The caller frees
+ * it. */
 GArray *export_latencies(const export_about *about, const world *w);
 
 /* All exporters, sorted by name; the last entry is NULL. */
