@@ -238,7 +238,7 @@ static int64_t start_of(border_run *r, const scenario *s)
                      p->value,
                      r->dimension == DIMENSION_DURATION
                          ? "not a duration above 0"
-                         : "neither a whole number above 0 nor a duration");
+                         : "neither a whole number from 1 to 2^31 - 1 nor a duration");
         }
         return MAX(number, 0);
     }

@@ -168,7 +168,7 @@ static bool record_process(recording *r, client_program *program)
         is_fine = refuse(r, "uses the time, random numbers, state() or act()");
     }
     if (is_fine && count == CALLS_MAX) {
-        is_fine = refuse(r, "does not come to an end");
+        is_fine = refuse(r, "does not come to an end within 10,000 calls");
     }
     if (is_fine && shares) {
         is_fine = refuse(r, "changes a variable that other processes can read");

@@ -524,7 +524,7 @@ const char *search_limit(search_end end)
     case SEARCH_TIMEOUT:
         return "the limit of --time is reached";
     case SEARCH_FLOOD:
-        return "over 1000 messages are on the way between two nodes";
+        return "over 1000 messages are sent in one step, or are on the way between two nodes";
     case SEARCH_INTERRUPTED:
         return "the search was interrupted";
     case SEARCH_COUNTS:

@@ -321,6 +321,7 @@ typedef enum step_problem {
     STEP_NEEDS_MEMORY,  /* it matters how long ago a time is that is older than `memory` */
     STEP_NEEDS_START,   /* it matters when the run has begun: the clock modulo a period */
     STEP_NEVER_EXPIRES, /* a handler arms a timer for the end of time */
+    STEP_LONG_DURATION, /* a field has a duration that looks like a time, see steps_is_time() */
     STEP_NEEDS_FIXED,   /* a handler compares its clock with `need`, a time since the start */
     STEP_USES_START,    /* a handler uses a time as a duration; `text` names the line */
     STEP_NEEDS_EARLY,   /* a handler does something else if its clock shows `need` ns */

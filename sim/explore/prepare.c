@@ -280,7 +280,7 @@ static bool begin_times(exploration *x, GError **error)
     x->times.pause = (time_bounds){0, x->pause > 0 ? x->pause : INT64_MAX};
     times_add(&x->times, x->pause, "a pause of");
     if (x->times.tick == 0) { /* the algorithm has timers; this is changed to fit them */
-        times_add(&x->times, INT64_C(1000000000), "a time of");
+        times_add(&x->times, INT64_C(1000000000), "the default of");
     }
     world_free(w);
     x->options.times.memory = x->times.tick;
@@ -402,6 +402,10 @@ bool explore_adapt_times(exploration *x, GError **error)
             x->scenario, error, "run",
             "a timer lasts for more than a century; if it is meant never to expire, "
             "disarm it instead");
+    case STEP_LONG_DURATION:
+        return explore_refuse(x->scenario, error, "run",
+                              "a field has a duration of 6.5 to 26 days, which a search takes for "
+                              "a time of its clock; make all times shorter by the same factor");
     case STEP_NEEDS_FIXED:
         g_snprintf(text, sizeof text,
                    "a node compares its clock with %s after the start of the run; if a stored time "

@@ -91,7 +91,11 @@ static int64_t sleep_of(const operation *o)
 static void refuse_changed_variables(process_steps *p, uint32_t process)
 {
     uint64_t now = scenario_process_variables(p->scenario, process);
-    if (now == 0 || now != p->variables[process]) {
+    if (now == 0) {
+        refuse_earlier_step(p, process,
+                            "can reach more than a few thousand values outside of its function, "
+                            "too many to check in each step that they do not change");
+    } else if (now != p->variables[process]) {
         refuse_earlier_step(
             p, process,
             "changes a variable outside of its function, which a search cannot follow; use a "

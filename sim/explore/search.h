@@ -93,8 +93,8 @@ typedef enum search_end {
     SEARCH_LIMIT,        /* `states` is reached */
     SEARCH_MEMORY,       /* so is `memory` */
     SEARCH_TIMEOUT,      /* it is later than `end_at` */
-    SEARCH_FLOOD,  /* not explored: more than 1,000 messages are on the way between two nodes */
-    SEARCH_COUNTS, /* not explored: a process does not come back to where it was */
+    SEARCH_FLOOD,        /* not explored: one step or one link has more than 1,000 messages */
+    SEARCH_COUNTS,       /* not explored: a process does not come back to where it was */
     SEARCH_INTERRUPTED,
 } search_end;
 

@@ -296,8 +296,11 @@ void explore_append_steps(const exploration *x, const char *indent, bool has_lin
             !is_minor(x, step)) {
             g_string_append_printf(text, "%s%3u  ", indent, ++number);
             if (x->options.times.tick > 0) {
-                g_string_append_printf(text, "%-9s",
-                                       duration_format(step->at * x->options.times.tick).text);
+                const int64_t tick = x->options.times.tick;
+                const int64_t at = step->at < INT64_MAX / tick ? step->at * tick : INT64_MAX;
+                g_string_append_printf(text, "%-8s ",
+                                       at < INT64_MAX ? duration_format(at).text
+                                                      : "over 292 years");
             }
             GString *words = g_string_new(NULL);
             append_step(x, step, has_lines, &shown, words);

@@ -114,10 +114,12 @@ static void apply(successors *s, const node_result *r)
     row_set(&s->row, s->node, r->node);
     s->durations = r->durations;
     apply_answers(s, r);
+    uint32_t now = s->row.numbers[row_past(&s->row)];
     for (uint32_t i = 0; i < r->facts; i++) {
-        uint32_t fact = node_steps_fact(s->nodes, r->first_fact + i);
-        row_set(&s->row, row_past(&s->row),
-                judge_after(s->options->judge, s->row.numbers[row_past(&s->row)], fact));
+        now = judge_after(s->options->judge, now, node_steps_fact(s->nodes, r->first_fact + i));
+    }
+    if (r->facts > 0) {
+        row_set(&s->row, row_past(&s->row), now);
     }
     if (r->facts > 0 && !is_timed(s)) {
         note_time_in_past(s);

@@ -8,6 +8,8 @@
  */
 #include "explore/node_steps_internal.h"
 
+#include "plugin/plugin.h"
+
 #include <string.h>
 
 static const int64_t an_hour = INT64_C(3600000000000);
@@ -426,6 +428,9 @@ static bool knows_ages(node_steps *s, const time_watch *seen)
 /* STEP_FINE, or how a handler in Lua has compared or used a time since the start. */
 static step_problem start_problem(node_steps *s, const time_watch *seen)
 {
+    if (seen->has_long_duration) {
+        return STEP_LONG_DURATION;
+    }
     if (seen->fixed > 0) {
         s->need = seen->fixed;
         return STEP_NEEDS_FIXED;
@@ -465,12 +470,42 @@ bool node_steps_check_ticks(node_steps *s, const time_watch *seen)
     return s->problem == STEP_FINE;
 }
 
+/* A node can also get such a duration as a default, or in C. With a much later clock, no time that
+ * it stores at its start looks like one of the search. */
+static bool starts_with_long_duration(node_steps *s, uint32_t node, const node_result *r)
+{
+    static const time_shift none = {0};
+    node_steps_load(s, r->node);
+    if (steps_with_times(s->world, s->client.id) == 0) {
+        return false;
+    }
+    acts_the_same(s, node, INPUT_BOOT, r, 4 * STEPS_NOW, &none, &none, NULL);
+    return steps_with_times(s->world, s->client.id) != 0;
+}
+
+/* A request of the scenario cannot contain a time of the search. */
+static bool requests_long_duration(node_steps *s, uint32_t input)
+{
+    const uint32_t index = input_action(input);
+    const client_action *a = index != UINT32_MAX ? &node_steps_program(s)->actions[index] : NULL;
+    const dasim_message *o =
+        a && a->given
+            ? operation_of(world_config_of(s->world)->stack[a->component].algorithm, true, a->op)
+            : NULL;
+    return o && steps_have_time(s->world, o->fields, a->given, a->size);
+}
+
 bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                             bool has_read_clock)
 {
     time_watch seen = node_steps_watch_times(s, false);
     const int64_t need = s->need;
     if (!node_steps_check_start(s, &seen)) {
+        return false;
+    }
+    if (input == INPUT_BOOT ? starts_with_long_duration(s, node, r)
+                            : requests_long_duration(s, input)) {
+        s->problem = STEP_LONG_DURATION;
         return false;
     }
     if (s->reversed != 0) { /* no trial can repeat this step */

@@ -443,6 +443,22 @@ time_shift steps_shift_message(const world *w, uint32_t component, uint32_t type
     return shift;
 }
 
+bool steps_have_time(const world *w, const dasim_field *fields, const void *body, uint32_t size)
+{
+    bool has = false;
+    for (uint32_t i = 0; fields && fields[i].name; i++) {
+        if (field_is_from_clock(&fields[i])) {
+            const uint32_t offset = field_offset(fields, i, w->node_count, w->config.resources);
+            for (uint32_t k =
+                     field_present(body, size, fields, i, w->node_count, w->config.resources);
+                 k-- > 0;) {
+                has |= steps_is_time(field_value(body, &fields[i], offset, k));
+            }
+        }
+    }
+    return has;
+}
+
 void steps_forget_times(const world *w, const dasim_field *fields, void *body, uint32_t size)
 {
     uint32_t nodes = w->node_count, resources = w->config.resources;

@@ -76,7 +76,7 @@ void steps_set_clock(world *w, int64_t now);
 uint32_t steps_clock_readers(const world *w);
 
 /* Does a field of the type DASIM_TIME with this value contain a time? Other values, such as 0, have
- * a meaning of their own. */
+ * a meaning of their own. So a search must refuse a duration of 6.5 to 26 days in such a field. */
 static inline bool steps_is_time(int64_t value)
 {
     return value >= STEPS_NOW / 2 && value < STEPS_NOW * 2;
@@ -107,6 +107,8 @@ time_shift steps_shift_message(const world *w, uint32_t component, uint32_t type
                                uint32_t size, time_shift shift);
 /* A bit for each component of the node that has stored a time. */
 uint32_t steps_with_times(const world *w, uint32_t node);
+/* Does one of the fields contain a time? */
+bool steps_have_time(const world *w, const dasim_field *fields, const void *body, uint32_t size);
 /* Sets the times in the fields to 0. */
 void steps_forget_times(const world *w, const dasim_field *fields, void *body, uint32_t size);
 /* What byte `at` of a saved node is: "field 'asked' of the state of mutex.coordinator". */

@@ -80,12 +80,13 @@ typedef struct time_watch {
     int start_line;    /* so does a timer, a field or a comparison in this line; 0: none */
     bool meets_start;  /* a time was compared with the start of the run, or with an earlier time */
     bool backdates;    /* a time was made earlier and stored: it can be before the start */
-    bool makes_text;   /* of a time; the search does not follow it any further */
-    bool needs_age;    /* a comparison has another result if an old time is older */
-    uint32_t orders;   /* comparisons of one old time with another one */
-    uint32_t ties;     /* in reversible lines */
-    bool is_lost;      /* an age of old times was divided, their distance compared, or terms lost */
-    uint32_t tags;     /* that stored times have received */
+    bool has_long_duration; /* a stored one looks like a time, see steps_is_time() */
+    bool makes_text;        /* of a time; the search does not follow it any further */
+    bool needs_age;         /* a comparison has another result if an old time is older */
+    uint32_t orders;        /* comparisons of one old time with another one */
+    uint32_t ties;          /* in reversible lines */
+    bool is_lost;  /* an age of old times was divided, their distance compared, or terms lost */
+    uint32_t tags; /* that stored times have received */
     uint32_t fields, differences; /* the used entries of `tables` */
     const void *input;            /* the message or operation of the present handler */
 } time_watch;
