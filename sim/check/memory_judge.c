@@ -54,12 +54,15 @@ static memory_answer attempt(part *p, uint32_t reads, uint64_t slack, uint64_t e
         return MEMORY_UNKNOWN;
     }
     uint64_t left = effort;
+    const uint64_t until = p->reads[reads - 1]->done;
     memory_answer answer = MEMORY_UNKNOWN;
     if (slack == 0) { /* then all accesses are to one object, or ties are decided by causes */
-        answer = memory_zones_judge(p->accesses, p->count, p->reads[reads - 1]->done, p->ties);
-        if (answer != MEMORY_UNKNOWN) {
-            return answer;
-        }
+        answer = memory_zones_judge(p->accesses, p->count, until, p->ties);
+    } else if (slack == MEMORY_NEVER) {
+        answer = memory_clusters_judge(p->accesses, p->count, until);
+    }
+    if (answer != MEMORY_UNKNOWN) {
+        return answer;
     }
     memory_order *o = order_of(p, reads, slack, effort);
     answer = memory_order_derive(o, &left, NULL) ? memory_order_search(o, &left, NULL)

@@ -102,6 +102,11 @@ static inline uint32_t *memory_row(const memory_order *o, uint32_t *rows, uint32
 memory_answer memory_zones_judge(const memory_access *const *accesses, uint32_t count,
                                  uint64_t until, memory_ties ties);
 
+/* The same without real time. For several objects, or for a group of clients, the result can only
+ * be a contradiction or unknown. */
+memory_answer memory_clusters_judge(const memory_access *const *accesses, uint32_t count,
+                                    uint64_t until);
+
 /* Adds everything that must be in order. Returns false if there is a contradiction. Reduces *effort
  * by the units of work; if none are left, it derives less. Appends each new memory_precedence
  * to `derived`, unless it is NULL; each follows from those before it. */

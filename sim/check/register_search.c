@@ -311,21 +311,26 @@ static verdict search_by(const world *w, const GArray *history, int64_t zero, bo
     return result;
 }
 
-/* The earliest answer that needs a value which no operation can have written by then, or NULL. */
+/* The earliest answer that needs a value which no operation can have written by then, or NULL. The
+ * first value needs no write, until a write has ended. */
 static const register_operation *find_unwritten(const GArray *history, int64_t zero)
 {
     const register_operation *all = (const void *)history->data, *found = NULL;
     map written; /* value -> the rank of the earliest request that can write it */
     map_init(&written, sizeof(uint64_t));
+    uint64_t overwritten = NEVER; /* a rank */
     for (const register_operation *o = all; o < all + history->len; o++) {
         if (!only_looks(o)) {
+            overwritten = MIN(overwritten, rank_of(o->answer, false));
             uint64_t *since = map_at(&written, (uint64_t)o->to);
             *since = MIN(*since ? *since : NEVER, rank_of(o->request, false));
         }
     }
     for (const register_operation *o = all; o < all + history->len; o++) {
         int64_t value = o->kind == READ ? o->result : o->from;
-        bool needs_write = o->answer.record > 0 && value != zero && value != NO_VALUE &&
+        const bool can_be_first =
+            (value == zero || value == NO_VALUE) && rank_of(o->request, false) <= overwritten;
+        bool needs_write = o->answer.record > 0 && !can_be_first &&
                            (o->kind == READ || (o->kind == CAS && o->result));
         const uint64_t *since = map_find(&written, (uint64_t)value);
         if (needs_write && (since == NULL || *since > rank_of(o->answer, false)) &&

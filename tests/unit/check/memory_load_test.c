@@ -245,6 +245,18 @@ Test (memory_load, ten_thousand_accesses_are_decided_with_little_effort) {
     }
 }
 
+Test (memory_load, coherence_of_unique_values_needs_no_search) {
+    static const load_case many = {.kind = &sequenced, .nodes = NODES_MAX, .accesses = 100000};
+    simulated *s = simulated_new(&many);
+    finding f;
+    uint64_t spent = 0;
+    memory_history_judge(s->h.self, s->h.world, MEMORY_COHERENT, MEMORY_EFFORT, &spent, &f);
+    cr_expect_eq(f.verdict, VERDICT_HOLDS, "%s", f.reason);
+    cr_expect_eq(spent, 0);
+    finding_clear(&f);
+    simulated_free(s);
+}
+
 /* Old reads of values with many writers: these cases really are hard. */
 Test (memory_load, the_search_ends_at_its_limit) {
     static const load_case hard = {.kind = &sequenced, .nodes = 8, .accesses = 10000, .values = 3};

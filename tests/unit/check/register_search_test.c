@@ -105,3 +105,23 @@ Test (register_search, judges_a_history_with_hundreds_of_crashes) {
     cr_expect_eq(register_search(NULL, history, 0, &unexplained), VERDICT_HOLDS);
     g_array_free(history, TRUE);
 }
+
+Test (register_search, the_first_value_is_wrong_after_a_write_however_many_operations_overlap) {
+    enum { OVERLAPPING = 200 };
+    GArray *history = g_array_new(FALSE, FALSE, sizeof(register_operation));
+    for (uint32_t i = 1; i <= OVERLAPPING; i++) {
+        const register_operation o = {i % 2 ? WRITE : READ,
+                                      i,
+                                      .to = 1 + i / 2 % 40,
+                                      .result = 1 + i / 2 % 40,
+                                      .request = {i, i},
+                                      .answer = {OVERLAPPING + i, OVERLAPPING + i}};
+        g_array_append_val(history, o);
+    }
+    const register_operation late = {READ, .request = {1000, 1000}, .answer = {1001, 1001}},
+                             *unexplained = NULL;
+    g_array_append_val(history, late);
+    cr_expect_eq(register_search(NULL, history, 0, &unexplained), VERDICT_VIOLATED);
+    cr_expect(unexplained && unexplained->answer.record == 1001);
+    g_array_free(history, TRUE);
+}

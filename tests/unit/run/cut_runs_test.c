@@ -104,11 +104,11 @@ static void expect_interrupted_check(const char *text, const char *name)
 }
 
 Test (cut_runs, a_signal_during_the_checks_counts_after_a_limit_too) {
-    outcome o = interrupt_check(
-        "return scenario { nodes = 100, objects = 4, events = 100000, "
-        "run = memory.write_update {}, workload = memory_clients { think = '1ms', accesses = 9999, "
-        "writes = '0.1%' } }",
-        "sequentially_consistent");
+    outcome o = interrupt_check("return scenario { nodes = 100, objects = 4, events = 600000, "
+                                "run = memory.write_invalidate {}, workload = memory_clients { "
+                                "think = '1ms', accesses = 9999, "
+                                "writes = '0.1%' } }",
+                                "sequentially_consistent");
     cr_expect(strstr(o.result->explanation, "events") &&
                   strstr(o.result->explanation, "then: interrupted"),
               "%s", o.result->explanation);
