@@ -212,8 +212,9 @@ typedef struct process_status {
     uint8_t kill;          /* the `cause` for before_death() of a kill that will end it; 0: none */
     bool has_timeout;      /* WAITS: it has expired, but the node has not handled that yet */
     process_awaits awaits;
+    operation_kind loop_kind; /* REPEATS: `kind`, or that of the call before its sleep ... */
+    uint32_t loop_object;     /* ... and the same for `object` */
     operation_kind kind;      /* of its last operation that blocks */
-    operation_kind loop_kind; /* REPEATS: the same, or that of the call before its sleep */
     uint32_t object; /* LOCK: the resource; CALL, ASK, HEAR: the component; AWAIT: as in the
                           * operation */
     uint32_t call;   /* ASK, HEAR: as in the operation */

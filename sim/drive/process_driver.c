@@ -233,6 +233,19 @@ process_step process_step_of(const processes *self, const world *w, uint32_t id)
     return waits ? PROCESS_WAITS : PROCESS_CONTINUES;
 }
 
+/* A loop that polls is known by its call, not by the sleep between two calls. */
+static void describe_loop(const process *p, process_status *out)
+{
+    const operation_kind last = (operation_kind)p->loop.last_kind;
+    const bool has_words =
+        last == OPERATION_CALL
+            ? p->loop.has_descriptor
+            : last == OPERATION_READ || last == OPERATION_AWAIT || last == OPERATION_LEADER;
+    const bool polls = out->kind == OPERATION_SLEEP && out->awaits != AWAITS_NOTHING && has_words;
+    out->loop_kind = polls ? last : out->kind;
+    out->loop_object = polls ? p->loop.last_object : out->object;
+}
+
 bool process_status_of(const processes *self, const world *w, uint32_t id, process_status *out)
 {
     process_state *s = process_state_of(self, w);
@@ -280,13 +293,7 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
         last_change since = process_loop_since(self, w, id);
         out->since = since.at;
         out->record = out->awaits == AWAITS_NOTHING ? p->cause : since.record;
-        const operation_kind look = (operation_kind)p->loop.last_look;
-        const bool is_known = look == OPERATION_CALL
-                                  ? p->loop.has_descriptor
-                                  : look == OPERATION_AWAIT || look == OPERATION_LEADER;
-        out->loop_kind = out->kind == OPERATION_SLEEP && out->awaits != AWAITS_NOTHING && is_known
-                             ? look
-                             : out->kind;
+        describe_loop(p, out);
     }
     return true;
 }

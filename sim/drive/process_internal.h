@@ -84,16 +84,16 @@ typedef struct process_loop {
     process_period looks; /* only steps that change nothing for others */
     process_period steps; /* all steps */
     process_orbit orbit;
-    uint64_t trail;                 /* a checksum of the last 16 steps */
-    uint64_t changes, node_changes; /* their counts before the first look */
-    uint64_t sleep_lines;           /* since its last other step: a bit for each line, modulo 64 */
-    last_change rests;              /* the last of these sleeps in a new line; `count` is 0 */
-    last_change began;              /* the first look after the last step that was none */
-    uint64_t has_looked;            /* since that step */
-    uint64_t last_look;             /* the operation_kind of the last step that was no sleep */
-    uint64_t can_change;            /* the same as in a period, for the last step */
-    uint64_t repeats;               /* process_repeats() at the last step */
-    uint64_t used_at;               /* the last of `steps` that has used something up; 0: none */
+    uint64_t trail;                  /* a checksum of the last 16 steps */
+    uint64_t changes, node_changes;  /* their counts before the first look */
+    uint64_t sleep_lines;            /* since its last other step: a bit for each line, modulo 64 */
+    last_change rests;               /* the last of these sleeps in a new line; `count` is 0 */
+    last_change began;               /* the first look after the last step that was none */
+    uint64_t has_looked;             /* since that step */
+    uint32_t last_kind, last_object; /* of the last operation that was no sleep */
+    uint64_t can_change;             /* the same as in a period, for the last step */
+    uint64_t repeats;                /* process_repeats() at the last step */
+    uint64_t used_at;                /* the last of `steps` that has used something up; 0: none */
     uint64_t looked_at;       /* the same for a step that has looked, failed or had a timeout */
     uint64_t futile;          /* see count_futile_calls(); with only sleeps between them */
     uint64_t without_room;    /* the same for calls that have found no room */

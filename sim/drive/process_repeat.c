@@ -340,7 +340,8 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
         l->sleep_lines |= line;
     } else {
         l->sleep_lines = 0;
-        l->last_look = o->kind;
+        l->last_kind = o->kind;
+        l->last_object = o->object;
         l->began = l->has_looked ? l->began : now;
         l->has_looked = true;
     }

@@ -7,7 +7,8 @@
 static char *call_words(const scenario *s, uint32_t process, const process_status *status)
 {
     const dasim_algorithm *asked = s->world.stack[MIN(status->object, STACK_MAX - 1u)].algorithm;
-    switch (status->step == PROCESS_REPEATS ? status->loop_kind : status->kind) {
+    const bool repeats = status->step == PROCESS_REPEATS;
+    switch (repeats ? status->loop_kind : status->kind) {
     case OPERATION_CALL:
         return scenario_process_call(s, process);
     case OPERATION_ASK:
@@ -21,7 +22,8 @@ static char *call_words(const scenario *s, uint32_t process, const process_statu
     case OPERATION_LOCK:
         return g_strdup_printf("p:lock(%" G_GUINT32_FORMAT ")", status->object);
     case OPERATION_READ:
-        return g_strdup_printf("p:read(%" G_GUINT32_FORMAT ")", status->object);
+        return g_strdup_printf("p:read(%" G_GUINT32_FORMAT ")",
+                               repeats ? status->loop_object : status->object);
     case OPERATION_WRITE:
         return g_strdup_printf("p:write(%" G_GUINT32_FORMAT ", ...)", status->object);
     case OPERATION_ELECT:

@@ -513,7 +513,7 @@ static const struct ending {
      A("while p:read(0) == 0 do p:sleep('1us') end p:write(1, 1)")
          B_ON_1("while p:read(1) == 0 do p:sleep('1ms') end p:write(0, 1)"),
      VERDICT_VIOLATED,
-     "a (line 2) is in an endless loop with p:sleep(...); b (line 3) is in an endless"},
+     "a (line 2) is in an endless loop with p:read(0); b (line 3) is in an endless"},
     {"a text that is lost on its way",
      "nodes = 2, links = { latency = '100ms' }, run = channel.mailbox {}, preempt = false, "
      "faults = { at('50ms', partition({0}, {1})) }",

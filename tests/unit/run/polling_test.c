@@ -112,3 +112,13 @@ Test (polling, a_loop_is_named_by_its_call_and_an_unused_module_cannot_end_it) {
         outcome_clear(&o);
     }
 }
+
+Test (polling, a_loop_on_a_distributed_memory_is_named_by_its_read) {
+    outcome o = perform(
+        "return scenario { nodes = 2, run = memory.write_update {}, resources = 2, processes = { "
+        "process(1, function(p) while p:read(1) == 0 do p:sleep('1ms') end end) } }",
+        1, NULL);
+    const char *reason = verdict_of(&o, "every_process_ends")->finding.reason;
+    cr_expect(reason && strstr(reason, "loop with p:read(1)"), "%s", reason);
+    outcome_clear(&o);
+}
