@@ -767,14 +767,39 @@ static bool is_in_place(store *s, GError **error)
     return !has_moved;
 }
 
+/* If two processes close the database at the same time, each leaves the empty log to the other. So
+ * each tries again a few times, at its own pace. */
+static void remove_unused_log(const char *file)
+{
+    enum { TRIES = 4 };
+    char *address = store_address(file, false), *log = g_strconcat(file, "-wal", NULL);
+    for (int i = 0; i < TRIES && g_file_test(log, G_FILE_TEST_EXISTS); i++) {
+        sqlite3 *db = NULL;
+        g_usleep((gulong)(1 + getpid() % RETRY_MS) * 1000);
+        if (sqlite3_open_v2(address, &db, SQLITE_OPEN_READWRITE | SQLITE_OPEN_URI, NULL) ==
+            SQLITE_OK) {
+            sqlite3_exec(db, "PRAGMA journal_mode = DELETE", NULL, NULL, NULL);
+        }
+        sqlite3_close(db);
+    }
+    g_free(log);
+    g_free(address);
+}
+
 bool store_close(store *s, GError **error)
 {
+    char *written = NULL;
     bool fine = store_commit(s, error);
     if (g_hash_table_size(s->properties) > 0) { /* opened for writing */
         fine = fine && is_in_place(s, error);
         fine = empty_log(s, fine ? error : NULL) && fine;
+        written = fine ? g_strdup(s->file) : NULL;
     }
     free_store(s);
+    if (written) {
+        remove_unused_log(written);
+    }
+    g_free(written);
     return fine;
 }
 
