@@ -428,7 +428,9 @@ function lastingFaults({ lasting, reason }, told) {
 function makeExplanation(run, violation) {
     const happened = whatHappened(run, violation), isDeadlock = violation.property === 'no_deadlock' ? happened.because : violation.cycle;
     const endsInCycle = ['every_process_ends', 'deadlock_detected'].includes(violation.property) && deadlockAt(run, run.count - 1).length > 0;
-    const near = isDeadlock ? [] : reasonsOf(run, violation, happened).filter(({ kind }) => !endsInCycle || kind !== 'inFlight');
+    const isOrdinary = ({ kind, m, latency }) => kind === 'inFlight' || (kind === 'late' && !isDelayed(run, m, latency));
+    const blocksItself = violation.property === 'every_process_ends' && /^[^;]*, which it holds itself; from /.test(violation.reason ?? '');
+    const near = isDeadlock || blocksItself ? [] : reasonsOf(run, violation, happened).filter((reason) => !endsInCycle || !isOrdinary(reason));
     const isAtEnd = hasNoRecord(run, violation);
     const own = !isAtEnd || near.length > 0 ? near
         : reasonsOf(run, violation, { nodes: [...Array(run.nodes).keys()], anchors: [] });

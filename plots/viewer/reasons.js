@@ -9,7 +9,7 @@
  *   have led to the violation, or follow from what one of these nodes did. An access that the property names, or the
  *   node that was overtaken, is the only such origin of a message that is missing. But if two indications contradict each
  *   other, a delayed message that one of their nodes has missed counts like a lost one.
- * - A message that has needed only the usual time of its long link or route comes after all faults, and only if it was missed or has led to the violation.
+ * - A message that has needed only the usual time of its long link or route comes after all faults, and only if it was missed or has led to a violation of safety.
  *   That does not apply while a node of the violation still lacks it.
  * - A message is not late for a violation of safety if it was sent at the same time: no latency would have been short enough.
  * - If a node crashes several times between the grants to two holders, the first crash comes first: it has lost the earlier grant.
@@ -374,6 +374,10 @@ function isTwinOfCause(run, scene, m) {
     return run.kind[arrival] === KIND.RECEIVE && twin >= 0 && ['node', 'peer', 'at', 'whatOf'].every((column) => run[column][twin] === run[column][sent]);
 }
 
+/* A message that arrives in its usual time does not explain why something never happens. */
+const isOnTime = (run, scene, m) => scene.isWaiting && run.kind[run.messageEnd[m]] === KIND.RECEIVE && usualOnLink(run, m) > 0 &&
+    !isDelayed(run, m, run.at[run.messageEnd[m]] - run.at[run.messageSend[m]]);
+
 /* Messages that were late, lost, changed or overtaken before the violation, or that are in flight at that moment. */
 function oddMessages(run, scene) {
     const { index, named } = scene, found = [], late = lateLatency(run), overtaking = findOvertaking(run);
@@ -416,11 +420,11 @@ function oddMessages(run, scene) {
             continue;
         } else if (latency > late && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
             const isUsual = end >= 0 && usualOnLink(run, m) > 0 && !isDelayed(run, m, latency) && (isOver || !scene.nodes.includes(to));
-            if (!isUsual || isAbsent || scene.steps.includes(sent)) {
+            if (!isUsual || (!scene.isLasting && (isAbsent || scene.steps.includes(sent)))) {
                 const more = Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20);
                 add('late', more + (isUsual ? WEIGHTS.longWay - WEIGHTS.late : 0));
             }
-        } else if (!isOver && isAbsent && !isTwinOfCause(run, scene, m) && !(scene.isElection && serviceOf(run, sent) === 'mutex') && isInvolved(run, scene, m)) {
+        } else if (!isOver && isAbsent && !isTwinOfCause(run, scene, m) && !isOnTime(run, scene, m) && !(scene.isElection && serviceOf(run, sent) === 'mutex') && isInvolved(run, scene, m)) {
             const hasExpired = scene.hasTimedOut && !isPausedBetween(run, to, sent, index); /* a pause says more */
             add('inFlight', (hasExpired ? 35 : 0) + (isPassed(run, scene, m) ? 1 : 0));
         }

@@ -51,7 +51,7 @@ static void on_interval(void *self, const interval *found)
 {
     diagram *d = self;
     bool is_call = (found->kind == INTERVAL_CALLING || found->kind == INTERVAL_ASKING) &&
-                   found->from < found->to;
+                   (found->from < found->to || found->last == 0); /* or it goes on at the end */
     bool is_drawn = found->kind <= INTERVAL_PARTITIONED || found->kind == INTERVAL_ACCESSING ||
                     found->kind == INTERVAL_LEADING || is_call;
     bool shows_cut = found->kind == INTERVAL_CUT && shows_links(d, found->node, found->peer);

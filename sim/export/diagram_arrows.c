@@ -135,6 +135,9 @@ static segment path_of(const drawing *d, const message_arrow *message)
         if (to == message->from && distance > 0) {
             dx = message->fate == MESSAGE_LOST ? limit_lost_width(d, message, dx) : dx;
             path.x2 = path.x1 + dx * part / distance;
+            if (message->fate == MESSAGE_LOST) { /* cut() would move its cross to another height */
+                path.x2 = MAX(path.x1, MIN(path.x2, d->out->width - 2 * CROSS_SIZE));
+            }
         }
     }
     return cut(d, message, path);

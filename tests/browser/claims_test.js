@@ -35,6 +35,15 @@ function longRoutesAreNoCause() {
         workload = lock_clients { clients = { 0, 2 }, start = "100ms", hold = "20ms", entries = 1 }`), 'node 1 crashed at 10.0 ms', 'the crash of a relay explains a wrong suspicion');
 }
 
+function punctualMessagesExplainNoWait() {
+    const locks = (node, first) => `process(${node}, function(p) p:lock(${first}) p:sleep("50ms") p:lock(${1 - first}) end)`;
+    equal(causesOf(runOfText('routed_deadlock', `return scenario { nodes = 3, resources = 2, topology = line(), routing = "shortest",
+        run = mutex.coordinator {}, processes = { ${locks(1, 0)}, ${locks(2, 1)} } }`)), '', 'the usual time of a route is no cause of a deadlock');
+    equal(causesOf(runOfText('locked_twice', `return scenario { nodes = 2, run = { channel.shared_memory {}, channel.mailbox {} },
+        faults = { drop("MAIL", nth(1)) }, processes = { process(1, function(p) p:send(0, "x") end),
+        process(0, function(p) local m = p:mutex("m") p:lock(m) p:sleep("5ms") p:lock(m) end) } }`)), '', 'no lost message is the cause if a process locks its mutex twice');
+}
+
 function storyKeepsOrder() {
     const steps = runOfText('order', `local a = algorithm { name = "a", provides = "a", requests = { ON = {}, OFF = {} },
             on_request = { ON = function() end, OFF = function() end } }
@@ -746,4 +755,4 @@ module.exports = { theFirstCrashHasLostTheHolder, aMissedDelayedMessageIsACause,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted,
     sentencesTellEqualNamesApart, fieldsMeanOnlyWhatIsDeclared,
     holdersExplainOnlyTheirWaits, holdersDoNotWait, onlyLinksOfTheTopologyAreDrawn, slowLinksKeepTheirMessage, firstDriftIsNamed, idleSyncIsNotTold,
-    processesHoldFromTheirGrant, longRoutesAreNoCause };
+    processesHoldFromTheirGrant, longRoutesAreNoCause, punctualMessagesExplainNoWait };
