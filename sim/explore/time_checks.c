@@ -471,7 +471,7 @@ bool node_steps_check_ticks(node_steps *s, const time_watch *seen)
 }
 
 /* A node can also get such a duration as a default, or in C. With a much later clock, no time that
- * it stores at its start looks like one of the search. */
+ * it stores at its start looks like one of the search. Also true if it fails with that clock. */
 static bool starts_with_long_duration(node_steps *s, uint32_t node, const node_result *r)
 {
     static const time_shift none = {0};
@@ -480,7 +480,7 @@ static bool starts_with_long_duration(node_steps *s, uint32_t node, const node_r
         return false;
     }
     acts_the_same(s, node, INPUT_BOOT, r, 4 * STEPS_NOW, &none, &none, NULL);
-    return steps_with_times(s->world, s->client.id) != 0;
+    return world_failure(s->world) || steps_with_times(s->world, s->client.id) != 0;
 }
 
 /* A request of the scenario cannot contain a time of the search. */
@@ -505,7 +505,7 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
     }
     if (input == INPUT_BOOT ? starts_with_long_duration(s, node, r)
                             : requests_long_duration(s, input)) {
-        s->problem = STEP_LONG_DURATION;
+        s->problem = world_failure(s->world) ? STEP_NEEDS_START : STEP_LONG_DURATION;
         return false;
     }
     if (s->reversed != 0) { /* no trial can repeat this step */
