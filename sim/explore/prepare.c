@@ -403,9 +403,10 @@ bool explore_adapt_times(exploration *x, GError **error)
             "a timer lasts for more than a century; if it is meant never to expire, "
             "disarm it instead");
     case STEP_LONG_DURATION:
-        return explore_refuse(x->scenario, error, "run",
-                              "a field has a duration of 6.5 to 26 days, which a search takes for "
-                              "a time of its clock; make all times shorter by the same factor");
+        return explore_refuse(
+            x->scenario, error, "run",
+            "a field has a duration of 6.5 to 26 days, or a time that is many days away, but a "
+            "search knows a time by its size; make all times shorter by the same factor");
     case STEP_NEEDS_FIXED:
         g_snprintf(text, sizeof text,
                    "a node compares its clock with %s after the start of the run; if a stored time "

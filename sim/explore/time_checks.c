@@ -634,18 +634,33 @@ static int64_t drawn_timer_of(node_steps *s, uint32_t node, uint32_t input, cons
     return same && changed >= s->choices.large_count ? longest : -1;
 }
 
+/* Does the step do the same with the present random numbers? It can also use times only with these
+ * numbers; then no other check has seen that. `readers`: of the clock, with the usual numbers. */
+static bool is_same_with_numbers(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                                 uint32_t readers)
+{
+    static const time_shift none = {0};
+    uint32_t then;
+    node_steps_watch_times(s, true);
+    const bool same = acts_the_same(s, node, input, r, STEPS_NOW, &none, &none, &then);
+    const time_watch seen = node_steps_watch_times(s, false);
+    const bool uses_times = seen.needs_age || seen.is_lost || seen.divides_time || seen.fixed > 0 ||
+                            seen.start_line > 0;
+    const uint32_t new_readers = (steps_clock_readers(s->world) | s->clock_readers) & ~readers;
+    return same && then == r->node && !uses_times && (new_readers & s->times.in_c) == 0;
+}
+
 /* A step runs with all values of its large random numbers if there are at most ALL_VALUES_MAX
  * combinations, and until a search has made ALL_VALUES_RUNS such runs. */
 enum { ALL_VALUES_MAX = 100000, ALL_VALUES_RUNS = 1000000 };
 
 bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node_result *r)
 {
-    static const time_shift none = {0};
-    uint32_t then;
     choices *c = &s->choices;
     if (!c->has_large) {
         return s->problem == STEP_FINE;
     }
+    const uint32_t readers = steps_clock_readers(s->world) | s->clock_readers;
     const uint64_t values = c->large_values;
     const bool has_one = c->large_count == 1;
     const char *name = NULL;
@@ -661,7 +676,7 @@ bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node
             c->sample = 0;
             return false;
         }
-        same = acts_the_same(s, node, input, r, STEPS_NOW, &none, &none, &then) && then == r->node;
+        same = is_same_with_numbers(s, node, input, r, readers);
         is_complete &= c->large_values == values;
         s->tried_numbers++;
     }

@@ -46,7 +46,7 @@ static void forget_at(time_watch *w, uint32_t index)
 void time_watch_write(time_watch *w, time_field field, int64_t value, time_terms terms)
 {
     const uint32_t index = index_of(w, field);
-    w->has_long_duration |= is_zero(terms.all) && steps_is_time(value);
+    w->has_long_duration |= steps_is_time(value) ? is_zero(terms.all) : is_zero(terms.all - 1);
     if (terms.weight == 0) {
         if (index < w->fields) {
             forget_at(w, index);
@@ -209,8 +209,8 @@ bool time_watch_store(time_watch *w, int64_t value, time_terms terms)
 static bool compare_with_start(time_watch *w, time_terms terms)
 {
     const double fixed = -terms.constant / terms.all;
-    const double century = 1e9 * 86400 * 365 * 100;
-    if (fixed >= century || fixed <= -(double)(STEPS_NOW * 2)) { /* it stands for "never" */
+    const double never = 1e9 * 86400 * 365 * 99;
+    if (fixed >= never || fixed <= -(double)(STEPS_NOW * 2)) {
         return true;
     }
     if (fixed >= 1) {

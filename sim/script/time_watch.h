@@ -80,7 +80,7 @@ typedef struct time_watch {
     int start_line;    /* so does a timer, a field or a comparison in this line; 0: none */
     bool meets_start;  /* a time was compared with the start of the run, or with an earlier time */
     bool backdates;    /* a time was made earlier and stored: it can be before the start */
-    bool has_long_duration; /* a stored one looks like a time, see steps_is_time() */
+    bool has_long_duration; /* steps_is_time() is wrong for a stored value */
     bool makes_text;        /* of a time; the search does not follow it any further */
     bool needs_age;         /* a comparison has another result if an old time is older */
     uint32_t orders;        /* comparisons of one old time with another one */
