@@ -412,6 +412,7 @@ static void on_answer(registers *self, const record *r, const operation_reader *
     if (found.request == 0) {
         if (kind == READ) {
             on_unrequested_read(self, r, key, value);
+            note_if_unwritten(self, r, value);
         }
         if (found.has_other_key) {
             on_other_key(self, r, reader);
@@ -595,9 +596,8 @@ static void judge(void *state, const world *w, run_end run, finding *result)
                        : self->has_uncertain_read && !self->has_result ? "read"
                                                                        : NULL;
     operations_apply_doubt(&self->unjudged, result);
-    const bool was_violated = result->verdict == VERDICT_VIOLATED;
     operations_apply_old(&self->old, VERDICT_HOLDS, result);
-    if (was_violated && result->is_ambiguous && has_unwritten_read(self)) {
+    if ((result->verdict == VERDICT_HOLDS || result->is_ambiguous) && has_unwritten_read(self)) {
         finding_clear(result);
         *result = self->unwritten;
         result->reason = g_strdup(result->reason);

@@ -290,6 +290,11 @@ process *process_with_number(const process_graph *g, uint32_t number)
     return find(g->processes, &g->by_number, number);
 }
 
+const process *ended_with_number(const process_graph *g, uint32_t number)
+{
+    return find(g->ended, &g->ended_by_number, number);
+}
+
 process *process_with_index(const process_graph *g, uint32_t node, uint32_t index)
 {
     return find(g->processes, &g->by_index, key_of(node, index));
@@ -329,7 +334,7 @@ bool nth_blocker(const process_graph *g, const process *p, guint i, process **ou
 const process *ended_holder(const process_graph *g, const process *p)
 {
     if (p->body.awaits == AWAITS_RESOURCE) {
-        return find(g->ended, &g->ended_by_number, p->body.holder);
+        return ended_with_number(g, p->body.holder);
     }
     const bool has_ended =
         p->blocked.is_taken ? p->blocked.taker == NOBODY : p->blocked.is_abandoned;

@@ -149,6 +149,7 @@ bool is_on_paused_node(const process_graph *g, const process *p);
 
 /* The process that has ended with what `p` waits for; NULL: there is none, or it is not known. */
 const process *ended_holder(const process_graph *g, const process *p);
+const process *ended_with_number(const process_graph *g, uint32_t number); /* NULL: it has not */
 
 /* The first holder of this lock; NULL: it has ended, or the process waits for something else. */
 process *holder_for(const process_graph *g, const process *p);

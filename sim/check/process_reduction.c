@@ -231,8 +231,11 @@ static bool attempt_can_succeed(const process_graph *g, const process *p)
     }
     if (tries_resource_again(p)) {
         const process *holder = process_with_number(g, p->body.holder);
+        const process *ended = ended_with_number(g, p->body.holder);
+        const bool is_lost =
+            p->tries_free_resource || (ended && ended->body.since <= g->reported_at / 2);
         return (holder && holder->continues) ||
-               (!p->tries_free_resource && (p->body.future & (FUTURE_FAULT | FUTURE_EVENT)));
+               (!is_lost && (p->body.future & (FUTURE_FAULT | FUTURE_EVENT)));
     }
     bool can = false;
     blocked_call attempt;

@@ -327,3 +327,31 @@ Test (pairing, keys_with_the_same_short_hash_are_different) { /* that of g_str_h
     cr_expect_eq(verdict_of(&o, "every_request_answered")->finding.verdict, VERDICT_VIOLATED);
     outcome_clear(&o);
 }
+
+/* The first READ is answered with 99 after 10 ms, the second one with `second` immediately. */
+static void expect_unwritten_read(const char *second, const char *clients)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', promises = { 'atomic_register' }, state = { n = 0 },\n"
+        "requests = { READ = {}, WRITE = { value = 0 } }, answers = { READ = 'READ_OK', WRITE = "
+        "'WRITE_OK' },\n"
+        "indications = { READ_OK = { value = 0 }, WRITE_OK = {} }, on_request = {\n"
+        "WRITE = function(me) me:indicate('WRITE_OK') end, READ = function(me) me.n = me.n + 1\n"
+        "if me.n == 1 then me:arm('t', '10ms') else me:indicate('READ_OK', { value = %s }) end end "
+        "},\n"
+        "on_timer = { t = function(me) me:indicate('READ_OK', { value = 99 }) end } }\n"
+        "return scenario { nodes = 1, run = a {}, duration = '1s', %s }",
+        second, clients);
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, "atomic_register")->finding.verdict, VERDICT_VIOLATED, "%s", text);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (pairing, a_value_that_nobody_writes_is_wrong_with_any_pairing) {
+    expect_unwritten_read(
+        "1", "processes = { process(0, function(p) p:ask('WRITE', { value = 1 }) "
+             "p:ask('READ', {}, { timeout = '5ms' }) p:ask('READ') p:sleep('20ms') end) }");
+    expect_unwritten_read(
+        "99", "faults = { at('1ms', request(0, 'READ')), at('2ms', request(0, 'READ')) }");
+}

@@ -122,3 +122,14 @@ Test (polling, a_loop_on_a_distributed_memory_is_named_by_its_read) {
     cr_expect(reason && strstr(reason, "loop with p:read(1)"), "%s", reason);
     outcome_clear(&o);
 }
+
+Test (polling, messages_about_another_resource_give_no_hope_for_one_whose_holder_has_ended) {
+    outcome o = perform(
+        "return scenario { nodes = 2, resources = 2, duration = '5s', run = mutex.coordinator {}, "
+        "processes = { process(1, function(p) p:lock(0) end), process(1, function(p) p:serve() "
+        "p:sleep('50ms') while not p:try_lock(0) do p:sleep('10ms') end end), process(1, "
+        "function(p) p:serve() while true do p:lock(1) p:sleep('10ms') p:unlock(1) end end) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.verdict, VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
+}
