@@ -129,6 +129,22 @@ static bool is_too_late(exploration *x, catalogue *modules)
     return is;
 }
 
+/* Without times, a scenario that repeats the steps has latencies of its own. If the clock can be
+ * the reason of a failure, these can be, too. So the scenario itself must fail. */
+static bool needs_other_times(exploration *x, catalogue *modules)
+{
+    if (!explore_doubts_failure(x) || x->options.times.tick > 0) {
+        return false;
+    }
+    char *words = confirm_violating_run(x, modules, confirm_a_failure, false, NULL);
+    const bool needs = words == NULL;
+    if (needs) {
+        confirm_set_doubt(x, confirm_why_not_repeated(x));
+    }
+    g_free(words);
+    return needs;
+}
+
 /* If the order of the steps cannot be repeated, another run may violate the same. */
 static char *repeat_violation(exploration *x, catalogue *modules)
 {
@@ -217,7 +233,8 @@ static char *confirm_violation(exploration *x, catalogue *modules)
         confirm_set_doubt(x, REQUESTS_LEFT_OUT);
         return NULL;
     }
-    return is_too_late(x, modules) ? NULL : repeat_violation(x, modules);
+    return is_too_late(x, modules) || needs_other_times(x, modules) ? NULL
+                                                                    : repeat_violation(x, modules);
 }
 
 /* No run has confirmed a final read that misses a change. A limited search that excuses such reads

@@ -300,6 +300,18 @@ static bool is_allowed(const exploration *x, const schedule *t)
     return is && !schedule_moves_request(x, t);
 }
 
+/* A handler that compares a time with 0 can notice if a step of the start is a little late. */
+static bool keeps_start(const exploration *x, const schedule *t)
+{
+    bool keeps = true;
+    for (guint i = 0; (x->result.omissions & OMITS_START) && x->options.times.tick > 0 &&
+                      i < x->result.steps->len;
+         i++) {
+        keeps &= step_at(x, i)->at > 0 || lateness_of(x, t, i) == 0;
+    }
+    return keeps;
+}
+
 bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
 {
     const attempt_kind drawn = {.is_loose = attempt % 2 == 0,
@@ -331,7 +343,7 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
         s->at[i] = tick == 0 ? s->at[i - 1] + after : s->at[i] + step_at(x, i)->at * tick;
     }
     s->at[count] = s->at[count - 1] + MAX(tick, ms);
-    return is_possible && (!s->is_strict || is_allowed(x, s));
+    return is_possible && keeps_start(x, s) && (!s->is_strict || is_allowed(x, s));
 }
 
 int64_t schedule_end(const exploration *x, const schedule *t)

@@ -553,6 +553,7 @@ static bool can_have_times(const node_steps *s)
 
 void node_steps_doubt_failure(node_steps *s, const time_watch *seen)
 {
+    node_steps_omit(s, seen->meets_start ? OMITS_START : 0);
     s->failure_doubt = seen->divides_time ? STEP_DIVIDES_TIME : start_problem(s, seen);
     if (s->failure_doubt == STEP_FINE && seen->needs_age && !can_have_times(s)) {
         s->failure_doubt = STEP_NEEDS_TIME;
