@@ -267,8 +267,18 @@ static bool hides_ties(const exploration *x)
     return x->options.times.tick > 0 && (lines->has_untagged || lines->has_mixed);
 }
 
+/* `before` is the result that the user sees. It must name what a further search leaves out. */
+static void keep_omissions(search_result *before, const search_result *further)
+{
+    before->omissions |= further->omissions & ~OMITS_TIES;
+    before->large_draw = before->is_partial ? before->large_draw : further->large_draw;
+    before->is_partial |= further->is_partial;
+    before->is_sampled |= further->is_sampled;
+    before->is_bounded |= further->is_bounded;
+}
+
 /* Allows a little more than can happen. Returns true if nothing is violated then. */
-static bool holds_with_reversed_ties(exploration *x, const search_result *before)
+static bool holds_with_reversed_ties(exploration *x, search_result *before)
 {
     close_lines *lines = &x->options.times.watch->lines;
     bool holds = true, had_untagged = lines->has_untagged;
@@ -278,13 +288,14 @@ static bool holds_with_reversed_ties(exploration *x, const search_result *before
         holds = search_with(x, ALLOWS_MORE, NULL) && x->result.end == SEARCH_COMPLETE &&
                 (x->result.omissions & OMITS_TIES) == 0;
         x->has_tied_case |= holds && has_new_case(&x->result, before);
+        keep_omissions(before, &x->result);
     }
     lines->reversible = 0;
     return holds;
 }
 
 /* Returns true if a search with shorter ticks finds a violation. */
-static bool is_violated_between_ticks(exploration *x)
+static bool is_violated_between_ticks(exploration *x, search_result *before)
 {
     enum { HALVINGS = 3 };
     for (int i = 0; i < HALVINGS && x->times.tick % 2 == 0; i++) {
@@ -292,6 +303,7 @@ static bool is_violated_between_ticks(exploration *x)
         if (!search_with(x, ALLOWS_MORE, NULL) || !check_violation(x, NULL)) {
             return false;
         }
+        keep_omissions(before, &x->result);
         if (x->result.end != SEARCH_COMPLETE) {
             return explore_verdict_of(x) == EXPLORE_VIOLATED;
         }
@@ -321,7 +333,7 @@ static void check_ties(exploration *x)
     x->options.times = options.times;
     x->times = usual;
     x->options.states = is_proof ? MIN(x->options.states, FEW_STATES) : x->options.states;
-    if ((!is_proof || hides_ties(x)) && is_violated_between_ticks(x)) {
+    if ((!is_proof || hides_ties(x)) && is_violated_between_ticks(x, &before)) {
         x->options.states = options.states;
         search_clear(&before);
         return;

@@ -2,6 +2,7 @@
 
 #include "explore/packed_bytes.h"
 
+#include "base/rng.h"
 #include "plugin/plugin.h"
 
 #include <dasim.h>
@@ -445,6 +446,17 @@ static bool is_doom(uint32_t input)
     return input >= INPUT_DOOM && input < INPUT_ACTION;
 }
 
+/* `records`, `syncs`, `moments`: their counts before the step. */
+static uint64_t course_of_step(const node_steps *s, uint64_t records, uint32_t syncs, guint moments)
+{
+    uint64_t sum = rng_combine(world_records(s->world) - records, world_syncs(s->world) - syncs);
+    sum = rng_combine(sum, s->own_handled);
+    for (guint i = moments; i < s->moments->len; i++) {
+        sum = rng_combine(sum, node_steps_moment(s, i)->node);
+    }
+    return sum;
+}
+
 bool node_steps_run(node_steps *s, uint32_t input)
 {
     const uint32_t id = s->client.id;
@@ -468,7 +480,9 @@ bool node_steps_run(node_steps *s, uint32_t input)
                                  ? marks_of(&s->mark_fields, s->world, id).tokens
                                  : 0,
                              NO_TOKEN, boots};
-    const guint first = s->outputs->len;
+    const guint first = s->outputs->len, moments = s->moments->len;
+    const uint64_t records = world_records(s->world);
+    const uint32_t syncs = world_syncs(s->world);
     node_steps_load_own(s);
     bool fine = run_handler(s, input);
     if (s->own->len > 0) {
@@ -484,6 +498,7 @@ bool node_steps_run(node_steps *s, uint32_t input)
         node_steps_save_own(s, first);
     }
     node_steps_note_lost_texts(s);
+    s->course = course_of_step(s, records, syncs, moments);
     return fine;
 }
 
@@ -597,8 +612,9 @@ static bool add_results(node_steps *s, uint32_t node, uint32_t input, uint32_t *
         r.moments = s->moments->len - r.first_moment;
         r.answers = s->answers->len - r.first_answer;
         r.node = node_steps_save(s);
+        const uint64_t course = s->course;
         if (has_handler && (!node_steps_check_times(s, node, input, &r, has_read) ||
-                            !node_steps_check_numbers(s, node, input, &r))) {
+                            !node_steps_check_numbers(s, node, input, &r, course))) {
             return false;
         }
         g_array_append_val(s->results, r);

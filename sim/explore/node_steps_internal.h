@@ -71,7 +71,8 @@ struct node_steps {
     uint32_t reversed; /* the ties of the present step that get the other result, a bit for each */
     uint32_t used;     /* see node_steps_used() */
     bool fails_at_random;
-    uint32_t own_handled;           /* messages of the node to itself, in the present step */
+    uint64_t course;      /* a checksum of what the last step has done on the way to its result */
+    uint32_t own_handled; /* messages of the node to itself, in the present step */
     uint32_t own_until_failure;     /* see node_steps_own_until_failure() */
     bool has_extra_grants;          /* in any step so far */
     uint32_t omissions;             /* the same: OMITS_... */
@@ -187,7 +188,8 @@ void node_steps_note_failure(node_steps *s, uint32_t node, uint32_t input, bool 
 /* Sets `failure_doubt`. `seen`: what handlers in Lua have done with times before the failure. */
 void node_steps_doubt_failure(node_steps *s, const time_watch *seen);
 /* Notes whether the result would be another one with other large random numbers. Returns false if
- * the module then fails. */
-bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node_result *r);
+ * the module then fails. `course`: that of the step. */
+bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node_result *r,
+                              uint64_t course);
 
 #endif

@@ -655,7 +655,8 @@ static bool is_same_with_numbers(node_steps *s, uint32_t node, uint32_t input, c
  * combinations, and until a search has made ALL_VALUES_RUNS such runs. */
 enum { ALL_VALUES_MAX = 100000, ALL_VALUES_RUNS = 1000000 };
 
-bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node_result *r)
+bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node_result *r,
+                              uint64_t course)
 {
     choices *c = &s->choices;
     if (!c->has_large) {
@@ -677,7 +678,7 @@ bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node
             c->sample = 0;
             return false;
         }
-        same = is_same_with_numbers(s, node, input, r, readers);
+        same = is_same_with_numbers(s, node, input, r, readers) && s->course == course;
         is_complete &= c->large_values == values;
         s->tried_numbers++;
     }
