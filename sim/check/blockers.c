@@ -492,6 +492,25 @@ void blockers_of_local_streams(blocker_sets *sets, uint32_t node, uint32_t compo
     }
 }
 
+blocked_call blockers_of_room(blocker_sets *sets, uint32_t node, uint32_t index)
+{
+    const caller *last = NULL;
+    for (uint32_t component = 0; component < STACK_MAX; component++) {
+        const caller *c = find_caller(sets->d, node, component, index);
+        last = c && (last == NULL || c->since.record > last->since.record) ? c : last;
+    }
+    const open_end *end = last ? end_at(last, last->call.descriptor) : NULL;
+    blocked_call out = {.scope = end == NULL || end->users == USERS_ANY ? BLOCKED_BY_ANY
+                                 : end->users == USERS_OF_NODE          ? BLOCKED_BY_NODE
+                                                                        : BLOCKED_BY_ENDS};
+    if (out.scope == BLOCKED_BY_ENDS) {
+        GArray *pipes = g_array_append_vals(g_array_new(FALSE, FALSE, sizeof *end), end, 1);
+        out.processes = peers_of(sets, last, pipes, false);
+        g_array_free(pipes, TRUE);
+    }
+    return out;
+}
+
 blocked_call blockers_of(blocker_sets *sets, uint32_t node, uint32_t component, uint32_t index)
 {
     const descriptors *d = sets->d;

@@ -100,6 +100,8 @@ char *blockers_of_try(blocker_sets *sets, uint32_t node, uint32_t index, guint n
 /* Many of the last calls of the process have only read words. Returns the object of the last one,
  * "segment flags", for g_free(), and the processes that have it open. NULL: it has done more. */
 char *blockers_of_polling(blocker_sets *sets, uint32_t node, uint32_t index, blocked_call *out);
+/* The last calls of the process have found no room. Returns those that can make room. */
+blocked_call blockers_of_room(blocker_sets *sets, uint32_t node, uint32_t index);
 void blocked_call_clear(blocked_call *call);
 
 #endif

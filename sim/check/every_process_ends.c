@@ -170,8 +170,11 @@ static const char *mark_doubtful(process_graph *g, bool is_short)
     const guint waiting = mark_stuck_servers(g);
     g->keeps_waiting = false;
     if (waiting > 0) {
-        return "; this has lasted for most of the run, which does not show whether the algorithm "
-               "will still answer";
+        return g->is_at_rest
+                   ? "; no events are left, so only a further request could lead to an answer"
+                   : "; this has lasted for most of the run, which does not show whether the "
+                     "algorithm "
+                     "will still answer";
     }
     g->lacks_room = true;
     const guint writers = mark_stuck_servers(g);
@@ -569,6 +572,42 @@ static guint find_stuck(process_graph *g)
     return mark_stuck(g);
 }
 
+/* Servers pass if they can continue, but that must not rest on what the run has not shown: a fault
+ * that would end them, or a fault, message or timer that has not helped for most of the run.
+ * Forgets these, and returns false if there is none, or if a process is no server. */
+static bool forget_future_of_servers(process_graph *g)
+{
+    bool has_changed = false;
+    for (guint i = 0; i < g->processes->len; i++) {
+        if (!process_at(g, i)->body.serves) {
+            return false;
+        }
+    }
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        const bool is_old = p->body.awaits == AWAITS_ROOM ||
+                            (p->step != PROCESS_CONTINUES && p->body.since <= g->reported_at / 2);
+        const uint32_t unshown =
+            FUTURE_END | (is_old && !is_on_paused_node(g, p) ? FUTURE_FAULT | FUTURE_EVENT : 0);
+        has_changed |= (p->body.future & unshown) != 0;
+        p->body.future &= ~unshown;
+    }
+    return has_changed;
+}
+
+/* As mark_doubtful(), but it also looks at the servers without their future. */
+static const char *find_doubt(process_graph *g, bool is_short)
+{
+    const char *doubt = mark_doubtful(g, is_short);
+    if (doubt || !forget_future_of_servers(g)) {
+        return doubt;
+    }
+    g->keeps_trying = false;
+    return find_stuck(g) > 0
+               ? "; only a fault, a message or a timer after the end of the run could end this"
+               : mark_doubtful(g, is_short);
+}
+
 /* dasim has ended the run while a process goes on that can still kill. Would no process be stuck
  * after such kills? */
 static bool kills_can_help(process_graph *g)
@@ -588,15 +627,16 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
     setbacks_begin_reason(g->setbacks, end);
     g->world = w;
     g->is_final = end.settled;
+    g->is_at_rest = end.settled && !end.has_events;
     g->keeps_trying = false;
-    if (end.settled && !end.has_events) {
+    if (g->is_at_rest) {
         find_forgotten_calls(g);
     }
     find_deadlocks_before_pauses(g);
     const bool kills_help = kills_can_help(g);
     guint stuck = find_stuck(g);
     const bool awaits_kill = stuck > 0 && kills_help;
-    const char *doubt = stuck == 0 ? mark_doubtful(g, end.is_short) : NULL;
+    const char *doubt = stuck == 0 ? find_doubt(g, end.is_short) : NULL;
     if (awaits_kill) {
         stuck = 0;
         doubt = "; but a process that still goes on can call p:kill";

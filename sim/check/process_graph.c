@@ -241,7 +241,9 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
             wait_graph_asks_for_free(g->locks, p.node, p.body.process, p.body.object, r->at / 2);
         p.blocked.can_be_request = attempt.can_be_request;
         blocked_call_clear(&attempt);
-        if (!tries_again(&p)) {
+        if (p.body.awaits == AWAITS_ROOM) {
+            p.polling = blockers_of_room(g->sets, p.node, p.body.index);
+        } else if (!tries_again(&p)) {
             p.polled = blockers_of_polling(g->sets, p.node, p.body.index, &p.polling);
         }
     }

@@ -24,7 +24,7 @@ typedef struct process {
     blocked_call blocked; /* AWAITS_ANSWER */
     uint64_t failures;    /* of a server: its last attempts to take a lock of its node */
     char *polled; /* of a server that only reads words: see blockers_of_polling(); or NULL */
-    blocked_call polling;
+    blocked_call polling;        /* also with AWAITS_ROOM: see blockers_of_room() */
     endless_wait request;        /* that a fault can have left without an answer; record 0: none */
     moment_of_run hopeless;      /* since then */
     holder_activity activity;    /* as a holder; ... */
@@ -88,6 +88,7 @@ typedef struct process_graph {
     bool lacks_room;       /* assume that no pending message or timer makes room for a server */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_incomplete;    /* after an interrupt, the blockers of a process were left out */
+    bool is_at_rest;       /* no events are left, so each wait would last in a longer run, too */
     bool is_final;         /* a node that is paused now is never resumed */
     bool ignores_pauses;   /* assume that it is, and that any message or answer can still come */
     /* Its processes are being reported, so `descriptors` has not seen it yet. Number 0: none. */

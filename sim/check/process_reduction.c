@@ -168,10 +168,14 @@ static bool waits_for_any(const process *p)
            p->blocked.scope >= BLOCKED_BY_NODE;
 }
 
-/* For a server that looks for room again and again. Any process can be the reader. */
+/* For a server that looks for room again and again. */
 static bool room_can_come(const process_graph *g, const process *p)
 {
-    return g->continuing[g->nodes] > 0 || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
+    const blocker_scope scope = p->polling.scope;
+    const bool has_reader = scope == BLOCKED_BY_ENDS
+                                ? some_continue(g, p, &p->polling)
+                                : g->continuing[scope == BLOCKED_BY_NODE ? p->node : g->nodes] > 0;
+    return has_reader || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
 }
 
 /* Processes share the variables of Lua, so any process that does something new can end a loop. */
@@ -226,6 +230,9 @@ static bool attempt_can_succeed(const process_graph *g, const process *p)
     if (p->body.awaits == AWAITS_ROOM) {
         return room_can_come(g, p);
     }
+    if (p->body.awaits == AWAITS_CLOSED_INPUT) {
+        return false;
+    }
     if (p->polled) {
         return some_continue(g, p, &p->polling);
     }
@@ -272,7 +279,8 @@ static bool blockers_continue(const process_graph *g, const process *p)
 
 static bool is_old_wait_of_server(const process_graph *g, const process *p)
 {
-    return p->body.serves && p->step == PROCESS_WAITS && p->body.since <= g->reported_at / 2 &&
+    return p->body.serves && p->step == PROCESS_WAITS &&
+           (g->is_at_rest || p->body.since <= g->reported_at / 2) &&
            (p->body.awaits == AWAITS_RESOURCE || p->body.awaits == AWAITS_SERVICE ||
             p->body.awaits == AWAITS_REPLY);
 }

@@ -1097,3 +1097,36 @@ Test (servers, notice_a_forgotten_unlock_before_a_select) {
                        ON(0, WRITES_TO("a") WRITES_TO("b")),
                    VERDICT_INCONCLUSIVE, "unless a further client");
 }
+
+#define LOCKS_IN_ORDER(first, second)                                                              \
+    SERVES_ON(0, "p:lock(p:mutex('" first "')) p:sleep('1ms') p:lock(p:mutex('" second "'))")
+#define IDLE_ELSEWHERE SERVES_ON(1, "while true do p:receive() end")
+
+Test (servers, a_crash_that_never_happens_does_not_end_a_deadlock) {
+    expect_verdict(SHORT "faults = { at('5s', crash(0)) },",
+                   LOCKS_IN_ORDER("a", "b") LOCKS_IN_ORDER("b", "a"), VERDICT_INCONCLUSIVE,
+                   "only a fault, a message or a timer after the end of the run");
+}
+
+Test (servers, a_server_of_another_node_makes_no_room_and_repairs_no_mutex) {
+    expect_verdict(SHORT,
+                   SERVES_ON(0, "local r, w = p:pipe() while true do p:write(w, ('x'):rep(4000), { "
+                                "timeout = '1ms' }) end") IDLE_ELSEWHERE,
+                   VERDICT_INCONCLUSIVE, "never finds room");
+    expect_verdict(SHORT,
+                   ON(0, "p:lock(p:mutex('m', { robust = true }))")
+                       SERVES_ON(0, "p:sleep('1ms') local m = p:mutex('m') p:lock(m) p:unlock(m) "
+                                    "while not p:lock(m)" PAUSES) IDLE_ELSEWHERE,
+                   VERDICT_INCONCLUSIVE, "no attempt can succeed");
+}
+
+Test (servers, an_idle_server_does_not_hide_a_request_without_an_answer) {
+    outcome o = perform("local store = algorithm { name = 'store', requests = { GET = {} }, "
+                        "indications = { GOT = {} }, answers = { GET = 'GOT' }, "
+                        "on_request = { GET = function() end } } return scenario { nodes = 2, run "
+                        "= { store {}, channel.mailbox {} }, processes = { " SERVES_ON(
+                            0, "p:sleep('10ms') p:ask('GET')") IDLE_ELSEWHERE " } }",
+                        1, NULL);
+    expect_finding(&o, "p:ask", VERDICT_INCONCLUSIVE, "only a further request");
+    outcome_clear(&o);
+}
