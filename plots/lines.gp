@@ -3,7 +3,8 @@
 # runs), then one for each published cost. Each line has its name at its end; the names are moved apart
 # if they would overlap. If they are too long, `legend` is the part of the figure with the names.
 # A series with a single row has no band, so its interval is a vertical line.
-set rmargin at screen 0.95 - text_width(longest)
+last_label = text_width(x_digits / 2.0) - 0.025 # half of it stands beside the axis
+set rmargin at screen 0.95 - (text_width(longest) > last_label ? text_width(longest) : last_label)
 # A narrow axis has room for fewer labels than gnuplot would draw. `x_span` is 0 if dasim has chosen the ticks.
 share = text_width(x_digits + 1.5) / (0.95 - text_width(longest + 7))
 if (x_span > 0 && share > 0.1) { set xtics tick_step(x_span * share < x_least ? x_least : x_span * share) }

@@ -383,7 +383,7 @@ static guint add_property(const plot_frame *f, const GArray *shares, guint first
     for (; end < shares->len && g_str_equal(all[end].label, head->label); end++) {
         const report_share *s = &all[end];
         const analysis_cell *cell = f->analysis->cells->pdata[s->cell];
-        if (plot_is_chosen(cell, f->choice->where)) {
+        if (plot_is_chosen(f->analysis, cell, f->choice->where)) {
             v.cells[s->cell] = s->share;
             missed += cell->missed;
             sum.count += s->n.count;

@@ -102,6 +102,17 @@ static void free_axis(void *data)
     g_free(axis);
 }
 
+/* "1.1" and "1.10" can be two versions. They would have the same place on an axis of numbers. */
+static bool has_equal_numbers(const plot_axis *axis)
+{
+    bool has = false;
+    for (guint i = 1; i < axis->values->len && !*axis->unit; i++) {
+        has |= by_value(&axis->values->pdata[i - 1], &axis->values->pdata[i],
+                        (void *)(uintptr_t)axis) == 0;
+    }
+    return has;
+}
+
 static void add_axis(plot_frame *f, const char *name)
 {
     plot_axis *axis = g_new0(plot_axis, 1);
@@ -119,6 +130,10 @@ static void add_axis(plot_frame *f, const char *name)
     }
     find_unit(axis);
     g_ptr_array_sort_with_data(axis->values, by_value, axis);
+    if (has_equal_numbers(axis)) {
+        axis->is_number = false;
+        g_ptr_array_sort_with_data(axis->values, by_value, axis);
+    }
     g_ptr_array_add(f->axes, axis);
 }
 
@@ -136,6 +151,21 @@ static const char *value_or_default(const analysis_cell *c, const char *name)
 {
     const char *value = analysis_default(c, name);
     return value ? value : analysis_value(c, name);
+}
+
+/* Another spelling of a number without a unit counts only if no cell has the wanted one. */
+static bool selects(const analysis *a, const char *name, const char *value, const char *wanted)
+{
+    dimension d;
+    double number;
+    bool does = is_same_value(value, wanted);
+    if (does && strcmp(value, wanted) != 0 && parse_number(value, &d, &number) &&
+        d == DIMENSION_NUMBER) {
+        for (guint i = 0; i < a->cells->len && does; i++) {
+            does = g_strcmp0(value_or_default(a->cells->pdata[i], name), wanted) != 0;
+        }
+    }
+    return does;
 }
 
 /* The name in a NAME=VALUE of --where that no cell has, for g_free(); NULL: there is none. */
@@ -156,15 +186,15 @@ static char *unknown_name(const analysis *a, const char *const *where)
 }
 
 /* `condition` is NAME=VALUE or NAME=VALUE,VALUE. A value can contain commas itself. */
-static bool meets(const analysis_cell *c, const char *condition)
+static bool meets(const analysis *a, const analysis_cell *c, const char *condition)
 {
     const char *wanted = strchr(condition, '=') + 1;
     char *name = g_strndup(condition, (gsize)(wanted - 1 - condition));
     const char *value = *wanted ? value_or_default(c, name) : parameter(c, name);
     char **parts = g_strsplit(wanted, ",", -1);
-    bool does = value && is_same_value(value, wanted);
+    bool does = value && selects(a, name, value, wanted);
     for (char **part = parts; value && *part; part++) {
-        does |= is_same_value(value, *part);
+        does |= selects(a, name, value, *part);
     }
     g_strfreev(parts);
     g_free(name);
@@ -175,7 +205,7 @@ static bool any_meets(const analysis *a, const char *condition)
 {
     bool does = false;
     for (guint i = 0; i < a->cells->len && !does; i++) {
-        does = meets(a->cells->pdata[i], condition);
+        does = meets(a, a->cells->pdata[i], condition);
     }
     return does;
 }
@@ -204,14 +234,14 @@ static char *unknown_value(const analysis *a, const char *const *where)
     return unknown;
 }
 
-bool plot_is_chosen(const analysis_cell *c, const char *const *where)
+bool plot_is_chosen(const analysis *a, const analysis_cell *c, const char *const *where)
 {
     bool fits = true;
     for (size_t i = 0; fits && where && where[i]; i++) {
         fits = false;
         for (size_t k = 0; !fits && where[k]; k++) { /* those with the same name are alternatives */
-            fits =
-                strncmp(where[i], where[k], strcspn(where[i], "=") + 1) == 0 && meets(c, where[k]);
+            fits = strncmp(where[i], where[k], strcspn(where[i], "=") + 1) == 0 &&
+                   meets(a, c, where[k]);
         }
     }
     return fits;
@@ -373,7 +403,7 @@ bool plot_frame_init(plot_frame *f, const analysis *a, const plot_choice *choice
     f->series = g_ptr_array_new_with_free_func(free_series);
     f->cells = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < a->cells->len; i++) {
-        if (plot_is_chosen(a->cells->pdata[i], choice->where)) {
+        if (plot_is_chosen(a, a->cells->pdata[i], choice->where)) {
             g_array_append_val(f->cells, i);
         }
     }

@@ -48,7 +48,7 @@ typedef struct plot_frame {
 /* Returns false and an error (PLOT_ERROR_CHOICE). Call plot_frame_clear() in both cases. */
 bool plot_frame_init(plot_frame *f, const analysis *a, const plot_choice *choice, GError **error);
 void plot_frame_clear(plot_frame *f);
-bool plot_is_chosen(const analysis_cell *c, const char *const *where);
+bool plot_is_chosen(const analysis *a, const analysis_cell *c, const char *const *where);
 /* The parameters that differ and are on no axis: "raymond loss=1%". To be freed.
  * `y` can be NULL. */
 char *plot_series_name(const plot_frame *f, const plot_axis *y, const analysis_cell *c);

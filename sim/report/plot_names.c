@@ -29,12 +29,19 @@ static double centimetres(const plot_paper *paper, double sizes)
     return sizes * paper->points / 72 * 2.54;
 }
 
-/* Leaves out the middle, because names often begin with the same words. */
-static char *shortened(const char *text, size_t max)
+/* Leaves out the middle, because names often begin with the same words. But the character at
+ * `differs`, which tells this name from a similar one, stays. */
+static char *shortened(const char *text, size_t max, glong differs)
 {
     glong length = g_utf8_strlen(text, -1), part = (glong)(max - 3) / 2;
     if (length <= (glong)max) {
         return g_strdup(text);
+    }
+    if (differs >= part && differs < length - part && part > 3) {
+        char *middle = g_utf8_substring(text, differs - (part - 2), differs + part - 1);
+        char *around = g_strconcat("...", middle, "...", NULL);
+        g_free(middle);
+        return around;
     }
     char *begin = g_utf8_substring(text, 0, part);
     char *all = g_strconcat(begin, "...", g_utf8_offset_to_pointer(text, length - part), NULL);
@@ -42,14 +49,30 @@ static char *shortened(const char *text, size_t max)
     return all;
 }
 
+/* The number of bytes with which name `index` begins like another one. */
+static size_t common_beginning(const char *const *names, guint count, guint index)
+{
+    size_t longest = 0;
+    for (guint i = 0; i < count; i++) {
+        size_t same = 0;
+        while (i != index && names[i][same] && names[i][same] == names[index][same]) {
+            same++;
+        }
+        longest = MAX(longest, same);
+    }
+    return longest;
+}
+
 /* Appends the name of a series, in one line or in as many as it needs. */
-static void append_name(GArray *lines, const char *name, guint series, size_t max, bool in_one_line)
+static void append_name(GArray *lines, const char *name, size_t common, guint series, size_t max,
+                        bool in_one_line)
 {
     bool is_first = true;
     for (const char *rest = name, *end; *rest; rest = end + (*end == ' ')) {
         end = in_one_line ? rest + strlen(rest) : plot_line_end(rest, max);
         char *text = g_strndup(rest, (gsize)(end - rest));
-        legend_line line = {series, is_first, shortened(text, max)};
+        const glong differs = name + common < rest ? -1 : g_utf8_strlen(rest, name + common - rest);
+        legend_line line = {series, is_first, shortened(text, max, differs)};
         g_array_append_val(lines, line);
         g_free(text);
         is_first = false;
@@ -61,7 +84,7 @@ static GArray *legend_lines(const char *const *names, guint count, size_t max, b
     GArray *lines = g_array_new(FALSE, FALSE, sizeof(legend_line));
     g_array_set_clear_func(lines, clear_line);
     for (guint i = 0; i < count; i++) {
-        append_name(lines, names[i], i + 1, max, in_one_line);
+        append_name(lines, names[i], common_beginning(names, count, i), i + 1, max, in_one_line);
     }
     return lines;
 }

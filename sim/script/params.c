@@ -172,6 +172,9 @@ static const char *take_name(lua_State *L)
         fail_value(L, 1, &p, "", "a name of at most %d lower-case letters, digits and _",
                    NAME_SIZE - 1);
     }
+    if (g_str_equal(name, "modules")) { /* ANALYSIS_MODULES */
+        fail_value(L, 1, &p, "", "another name: reports mark earlier results with modules=old");
+    }
     return name;
 }
 

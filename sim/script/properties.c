@@ -436,6 +436,9 @@ static guint check_name(lua_State *L, const char *name, const location *p)
 {
     const GPtrArray *all = script_of(L)->out->properties;
     guint index = 0;
+    if (strlen(name) >= NAME_SIZE) {
+        fail_value(L, 1, p, "", "a name of at most %d characters", NAME_SIZE - 1);
+    }
     if (!is_name(name)) {
         fail_value(L, 1, p, "", "a name of small letters, digits and _, for example \"agreement\"");
     }
