@@ -11,13 +11,13 @@ local ping = algorithm {
     PONG = function(me)
       local age = me:clock() - me.sent
       if age > 3 * ms and age < 4 * ms and (form == "count" or me:random(300) == 300) then
-        me.count = 9
+        me.count = form == "count" and 9 or 1
       end
     end,
   },
 }
-property("small", "the count stays 0", function(run)
-  if run.nodes[0].count > 0 then return "it does not" end
+property("not_one", "the count is never 1", function(run)
+  if run.nodes[0].count == 1 then return "it is" end
 end, { at = "any" })
 return scenario { nodes = 2, run = ping {}, duration = "1s",
   links = { latency = uniform("1ms", "3ms") }, faults = { at("1ms", request(0, "GO")) } }
