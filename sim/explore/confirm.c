@@ -163,10 +163,10 @@ static char *repeat_violation(exploration *x, catalogue *modules)
     if (text == NULL) {
         x->lacks_time = !confirm_may_try_more(x);
         /* A run that never ends counts without a repetition, unless it depends on durations, on
-         * random numbers or on a message that waits. */
+         * ages, on random numbers or on a message that waits. */
         const bool ends = x->result.repeats == x->result.steps->len;
         const bool needs_run = ends || x->result.postpones_timer || confirm_repeats_draws(x) ||
-                               schedule_can_pass_message(x);
+                               schedule_can_pass_message(x) || explore_lacks_ages(x);
         /* Another run does not show that these steps also fail with the clock of a run. */
         char *words =
             explore_doubts_failure(x)

@@ -535,7 +535,10 @@ bool node_steps_accepts(node_steps *s, uint32_t node, uint32_t message)
             if (node_steps_check_start(s, &seen) && s->problem == STEP_FINE) {
                 node_steps_check_ticks(s, &seen);
             }
-            node_steps_omit(s, seen.needs_age || seen.orders > 0 || seen.is_lost ? OMITS_AGES : 0);
+            const bool needs_ages =
+                seen.needs_age || seen.orders > 0 || seen.is_lost ||
+                (!world_failure(s->world) && node_steps_see_old_times_in_c(s, node, message));
+            node_steps_omit(s, needs_ages ? OMITS_AGES : 0);
         }
     }
     return *answer == 2;
@@ -603,6 +606,7 @@ static bool add_results(node_steps *s, uint32_t node, uint32_t input, uint32_t *
         r.crashes_between = s->crashes_between;
         r.loses_unsynced = s->loses_unsynced;
         r.has_drawn = s->choices.has_drawn;
+        r.large_draws = (uint8_t)s->choices.large_count;
         if (s->triggers->len > 0) {
             r.triggers = numbers_of(s->trigger_lists, s->triggers->data, s->triggers->len);
         }

@@ -131,6 +131,7 @@ typedef struct node_result {
     bool loses_unsynced : 1;  /* writes, in a crash */
     bool has_drawn : 1;       /* random numbers */
     bool is_sampled : 1;      /* not all values of these numbers were tried */
+    uint8_t large_draws;      /* numbers with too many values (choices.h), modulo 256 */
     uint32_t triggers;        /* see node_steps_triggers() */
     uint32_t durations;       /* see node_steps_duration() */
     uint32_t next;            /* index of the next possible result; 0: this is the last */

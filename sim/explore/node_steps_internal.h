@@ -187,6 +187,8 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
 void node_steps_note_failure(node_steps *s, uint32_t node, uint32_t input, bool has_read_clock);
 /* Sets `failure_doubt`. `seen`: what handlers in Lua have done with times before the failure. */
 void node_steps_doubt_failure(node_steps *s, const time_watch *seen);
+/* Is the message for a component in C, and has it or the node a time whose age is not known? */
+bool node_steps_see_old_times_in_c(node_steps *s, uint32_t node, uint32_t message);
 /* Notes whether the result would be another one with other large random numbers. Returns false if
  * the module then fails. `course`: that of the step. */
 bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node_result *r,

@@ -66,6 +66,8 @@ static bool acts_the_same(node_steps *s, uint32_t node, uint32_t input, const no
     bool same = node_steps_run(s, input) && s->outputs->len - first == r->count &&
                 s->facts->len - first_fact == r->facts;
     steps_set_clock(s->world, STEPS_NOW);
+    /* A further large number is 0 here, and its other values would never be tried. */
+    same &= s->choices.sample > 0 || (uint8_t)s->choices.large_count == r->large_draws;
     for (uint32_t i = 0; same && i < r->count; i++) {
         const node_output *a = node_steps_output(s, r->first + i);
         const node_output *b = node_steps_output(s, first + i);
@@ -549,6 +551,13 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
 static bool can_have_times(const node_steps *s)
 {
     return !s->times.is_free && s->processes == NULL;
+}
+
+bool node_steps_see_old_times_in_c(node_steps *s, uint32_t node, uint32_t message)
+{
+    uint32_t component, type, size;
+    node_steps_message(s, message, &component, &type, &size);
+    return (s->times.in_c >> component & 1) && old_times(s, node, message) > 0;
 }
 
 void node_steps_doubt_failure(node_steps *s, const time_watch *seen)
