@@ -141,6 +141,9 @@ static guint mark_unreachable_servers(process_graph *g)
     return count;
 }
 
+static const char needs_later_event[] =
+    "; only a fault, a message or a timer after the end of the run could end this";
+
 /* No process is certain to be stuck. Marks those that may be, and returns the reason for the doubt.
  * NULL: there are none. */
 static const char *mark_doubtful(process_graph *g, bool is_short)
@@ -169,6 +172,9 @@ static const char *mark_doubtful(process_graph *g, bool is_short)
     g->keeps_waiting = true;
     const guint waiting = mark_stuck_servers(g);
     g->keeps_waiting = false;
+    if (waiting > 0 && g->is_at_rest && (next_stuck(g)->body.future & FUTURE_FAULT)) {
+        return needs_later_event;
+    }
     if (waiting > 0) {
         return g->is_at_rest
                    ? "; no events are left, so only a further request could lead to an answer"
@@ -603,9 +609,7 @@ static const char *find_doubt(process_graph *g, bool is_short)
         return doubt;
     }
     g->keeps_trying = false;
-    return find_stuck(g) > 0
-               ? "; only a fault, a message or a timer after the end of the run could end this"
-               : mark_doubtful(g, is_short);
+    return find_stuck(g) > 0 ? needs_later_event : mark_doubtful(g, is_short);
 }
 
 /* dasim has ended the run while a process goes on that can still kill. Would no process be stuck

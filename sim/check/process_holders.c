@@ -200,9 +200,18 @@ bool all_repeat_or_need_room(const process_graph *g)
     bool all = true;
     for (guint i = 0; i < g->processes->len && all; i++) {
         const process *p = process_at(g, i);
-        all = only_repeats(g, p) || (p->step == PROCESS_WAITS && p->blocked.needs_room);
+        all = only_repeats(g, p) ||
+              (p->step == PROCESS_WAITS && (p->blocked.needs_room || holder_for(g, p)));
     }
     return all;
+}
+
+/* The end of the workload can stop a holder just before its unlock, long before the run ends. So
+ * can a pause. Then the wait of `p` is not old for that reason. */
+static bool is_only_stopped(const process_graph *g, const process *holder, const process *p)
+{
+    return holder->is_before_call &&
+           (p->body.since > holder->body.since / 2 || is_on_paused_node(g, holder));
 }
 
 bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat)
@@ -216,7 +225,7 @@ bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat)
     }
     process *blocker = holder_for(g, p);
     if (blocker || !p->blocked.needs_room) {
-        return blocker && only_repeats(g, blocker);
+        return blocker && only_repeats(g, blocker) && !is_only_stopped(g, blocker, p);
     }
     bool all = p->blocked.scope == BLOCKED_BY_ENDS;
     for (guint i = 0;

@@ -261,6 +261,10 @@ static bool blockers_continue(const process_graph *g, const process *p)
 {
     /* During the run, a busy node has perhaps not handled the end of a blocker yet. */
     const bool ended_helps = is_before_death(&p->body);
+    if (ended_helps && p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_OWNERS &&
+        !p->blocked.is_abandoned && blocker_count(known_blockers(p)) == 0) {
+        return true; /* nor the step with which the owner begins to wait for a condition */
+    }
     if (known_blockers(p)) {
         const set_summary s = summarise(g, p, &p->blocked);
         bool some = s.some_continue || (s.some_ended && ended_helps) ||

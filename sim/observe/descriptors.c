@@ -270,7 +270,7 @@ static void close_end(descriptors *d, caller *c, guint position, const record *r
     open_end end = g_array_index(c->ends, open_end, position);
     g_array_remove_index_fast(c->ends, position);
     const object_use use = use_of(c, end.object);
-    if (use.posts > use.takes) {
+    if (use.posts > use.takes && r->kind != RECORD_CRASH) { /* a crash ends servers, too */
         *(uint64_t *)map_at(&d->visited, end.object) = 1;
     }
     const bool is_last = --*(uint64_t *)map_at(&d->end_counts, end.opened) == 0;

@@ -1130,3 +1130,37 @@ Test (servers, an_idle_server_does_not_hide_a_request_without_an_answer) {
     expect_finding(&o, "p:ask", VERDICT_INCONCLUSIVE, "only a further request");
     outcome_clear(&o);
 }
+
+Test (servers, a_crash_within_the_step_of_a_wait_for_a_condition_finds_no_deadlock) {
+    expect_verdict(
+        "duration = '1s', faults = { at('80ms', slow(0, '20ms')), at('110ms', crash(0)) },",
+        SERVES_ON(0, "local m = p:monitor('m') p:enter(m) p:sleep('100ms') p:wait(m, 'job')")
+            ON(0, "local m = p:monitor('m') p:sleep('50ms') p:enter(m)"),
+        VERDICT_HOLDS, "until the crash");
+}
+
+Test (servers, a_worker_behind_a_blocked_writer_is_no_reader) {
+#define LOGS                                                                                       \
+    SERVES_ON(0, "p:mkfifo('log') local log, m = p:open('log', 'w'), p:mutex('m') while true do "  \
+                 "p:lock(m) p:write(log, ('x'):rep(2000)) p:unlock(m) p:sleep('1ms') end")
+    expect_verdict("duration = '10s',",
+                   LOGS LOGS SERVES_ON(0, "p:mkfifo('log') p:open('log', 'r') while true" PAUSES),
+                   VERDICT_INCONCLUSIVE, "probably endless");
+}
+
+Test (servers, a_crashed_server_was_no_client_of_its_monitor) {
+#define AWAITS_AGAIN                                                                               \
+    "process(0, { on_recover = true }, function(p) p:serve() local m = p:monitor('m') p:enter(m) " \
+    "p:leave(m) p:enter(m) p:wait(m, 'c') end),"
+    expect_verdict(SHORT "faults = { at('10ms', crash(0, { lasts = '1ms' })) },",
+                   AWAITS_AGAIN AWAITS_AGAIN, VERDICT_INCONCLUSIVE, "it is a deadlock, unless");
+}
+
+Test (servers, a_holder_that_the_duration_stops_is_in_no_endless_loop) {
+#define ALTERNATES                                                                                 \
+    SERVES_ON(0, "local m = p:mutex('m') while true do p:lock(m) p:sleep('10ms') p:unlock(m) "     \
+                 "p:sleep('5ms') end")
+    expect_verdict("duration = '1s',",
+                   ALTERNATES ALTERNATES SERVES_ON(0, "while true do p:sleep('100ms') end"),
+                   VERDICT_HOLDS, "serving");
+}
