@@ -179,8 +179,7 @@ static const char *mark_doubtful(process_graph *g, bool is_short)
         return g->is_at_rest
                    ? "; no events are left, so only a further request could lead to an answer"
                    : "; this has lasted for most of the run, which does not show whether the "
-                     "algorithm "
-                     "will still answer";
+                     "algorithm will still answer";
     }
     g->lacks_room = true;
     const guint writers = mark_stuck_servers(g);

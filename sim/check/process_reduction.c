@@ -263,7 +263,7 @@ static bool blockers_continue(const process_graph *g, const process *p)
     const bool ended_helps = is_before_death(&p->body);
     if (ended_helps && p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_OWNERS &&
         !p->blocked.is_abandoned && blocker_count(known_blockers(p)) == 0) {
-        return true; /* nor the step with which the owner begins to wait for a condition */
+        return true; /* the last owner can still be in the step of its p:wait() */
     }
     if (known_blockers(p)) {
         const set_summary s = summarise(g, p, &p->blocked);
