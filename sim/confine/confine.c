@@ -2,6 +2,7 @@
 #define _GNU_SOURCE /* O_PATH */
 #include "confine/internal.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <link.h>
@@ -100,13 +101,39 @@ static int find_linker(struct dl_phdr_info *self, size_t size, void *linker)
     return 1; /* the first is the program itself */
 }
 
+/* Allows reading everywhere but in most of /dev: a reader of a terminal takes away what the user
+ * types. Landlock has no rule that forbids, so each other entry of `root` gets one that allows. */
+static void allow_all_but_devices(int rules, DIR *root)
+{
+    static const char *const harmless[] = {"/dev/null",    "/dev/zero", "/dev/random",
+                                           "/dev/urandom", "/dev/full", "/dev/shm"};
+    for (const struct dirent *entry; (entry = readdir(root)) != NULL;) {
+        const char *name = entry->d_name;
+        char path[sizeof entry->d_name + 1] = "/";
+        struct stat facts;
+        if (strcmp(name, ".") != 0 && strcmp(name, "..") != 0 && strcmp(name, "dev") != 0 &&
+            lstat(strcat(path, name), &facts) == 0 && !S_ISLNK(facts.st_mode)) {
+            allow(rules, path, LANDLOCK_ACCESS_FS_READ_FILE);
+        }
+    }
+    for (size_t i = 0; i < sizeof harmless / sizeof *harmless; i++) {
+        allow(rules, harmless[i], LANDLOCK_ACCESS_FS_READ_FILE);
+    }
+}
+
 /* The dynamic linker is a program, too: the kernel starts it first. */
 static void limit_programs(const char *program)
 {
     const char *linker = NULL;
     bool is_script = confine_is_script(program);
-    uint64_t forbidden = CHANGING | NEVER | (is_script ? 0 : LANDLOCK_ACCESS_FS_EXECUTE);
+    DIR *root = opendir("/");
+    uint64_t forbidden = CHANGING | NEVER | (is_script ? 0 : LANDLOCK_ACCESS_FS_EXECUTE) |
+                         (root ? LANDLOCK_ACCESS_FS_READ_FILE : 0);
     int rules = new_rules(&forbidden);
+    if (root) {
+        allow_all_but_devices(rules, root);
+        closedir(root);
+    }
     if (rules >= 0) {
         allow(rules, "/dev/null", CHANGING & forbidden);
         if (!is_script) {

@@ -34,8 +34,9 @@ const char *confine_process(const confinement *needs);
 void confine_forbid_processes(void);
 
 /* Before this process becomes another program, which needs files and system calls that dasim cannot
- * list: it will read any file, but create, change or remove none, and start only `program`, a path,
- * and no other. `program` may be a script: then it can start others. */
+ * list: it will read any file except terminals and other devices, but create, change or remove
+ * none, and start only `program`, a path, and no other. `program` may be a script: then it can
+ * start others. */
 void confine_program(const char *program);
 bool confine_is_script(const char *program);
 

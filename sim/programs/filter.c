@@ -9,6 +9,7 @@
 #include <linux/filter.h>
 #include <linux/futex.h>
 #include <linux/seccomp.h>
+#include <sched.h>
 #include <stddef.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
@@ -108,6 +109,8 @@ static const int refused[] = {
     SYS_reboot,
     SYS_mount,
     SYS_umount2,
+    SYS_unshare, /* see refuse_escapes() */
+    SYS_setns,
 #ifdef SYS_pidfd_send_signal
     SYS_pidfd_send_signal,
 #endif
@@ -163,6 +166,12 @@ static bool drop_privileges(void)
     return syscall(SYS_capset, &header, kept) == 0;
 }
 
+/* A call must pass all filters of the process. */
+static bool install(struct sock_filter *code, unsigned short length)
+{
+    return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){length, code}) == 0;
+}
+
 /* Before Linux 6.2, Landlock lets O_TRUNC empty a file that is not opened for writing. A filter
  * cannot read the flags of openat2(), so that call does not exist. */
 static bool refuse_truncation(int call, unsigned flags_index)
@@ -180,8 +189,26 @@ static bool refuse_truncation(int call, unsigned flags_index)
         RETURN(SECCOMP_RET_ERRNO | EPERM),
         RETURN(SECCOMP_RET_ALLOW),
     };
-    struct sock_fprog filter = {sizeof all / sizeof *all, all};
-    return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
+    return install(all, sizeof all / sizeof *all);
+}
+
+/* A process with CLONE_UNTRACED would have no limits, and outlive dasim. In a namespace of its own,
+ * a process would have privileges again, and other IDs than those that dasim sees. A filter cannot
+ * read the flags of clone3(), so that call does not exist; C libraries then use clone(). */
+static bool refuse_escapes(void)
+{
+    enum { CLONE3 = 435 };
+    struct sock_filter all[] = {
+        LOAD(nr),
+        IF_EQUAL(CLONE3, 0, 1),
+        RETURN(SECCOMP_RET_ERRNO | ENOSYS),
+        IF_EQUAL(SYS_clone, 0, 3),
+        LOAD(args[0]),
+        BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, CLONE_UNTRACED | CLONE_NEWUSER | CLONE_NEWPID, 0, 1),
+        RETURN(SECCOMP_RET_ERRNO | EPERM),
+        RETURN(SECCOMP_RET_ALLOW),
+    };
+    return install(all, sizeof all / sizeof *all);
 }
 
 bool filter_calls(void)
@@ -216,11 +243,9 @@ bool filter_calls(void)
     all[ALLOWS] = (struct sock_filter)RETURN(SECCOMP_RET_ALLOW);
     all[TRACES] = (struct sock_filter)RETURN(SECCOMP_RET_TRACE);
     all[REFUSES] = (struct sock_filter)RETURN(SECCOMP_RET_ERRNO | EPERM);
-    struct sock_fprog filter = {sizeof all / sizeof *all, all};
     return drop_privileges() && prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
 #ifdef SYS_open
            refuse_truncation(SYS_open, 1) &&
 #endif
-           refuse_truncation(SYS_openat, 2) &&
-           prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
+           refuse_truncation(SYS_openat, 2) && refuse_escapes() && install(all, ALL);
 }
