@@ -154,8 +154,8 @@ void store_set_error(store *s, GError **error)
     GError *new =
         g_error_new(STORE_ERROR, STORE_ERROR_FILE, "%s: %s%s", s->file, refusal ? refusal : reason,
                     is_full && s->has_new_runs
-                        ? "; finished runs are stored, also in its -wal file, which must stay "
-                          "beside it; run the same command again to continue"
+                        ? "; the runs that are stored stay, so run the same command again to "
+                          "continue; if there is a -wal file, keep it beside the database"
                         : "");
     g_free(refusal);
     if (s->in_transaction) {
@@ -547,6 +547,7 @@ static bool begin_log(store *s, GError **error)
     if (code != SQLITE_OK) {
         store_set_error(s, error);
     }
+    s->has_begun_log = code == SQLITE_OK;
     sqlite3_wal_autocheckpoint(s->db, LOG_PAGES);
     sqlite3_busy_handler(s->db, wait_for_lock, s);
     return code == SQLITE_OK;
@@ -684,6 +685,20 @@ static void keep_log_apart(store *s, GError *error)
     }
 }
 
+/* A database in the mode WAL needs room for FILE-shm, also to be read. So if that could not be
+ * written, it gets its old mode back. With these locks and this journal, that needs no room. */
+static void leave_log_mode(const char *file)
+{
+    sqlite3 *db = NULL;
+    char *address = store_address(file, false);
+    if (sqlite3_open_v2(address, &db, SQLITE_OPEN_READWRITE | SQLITE_OPEN_URI, NULL) == SQLITE_OK) {
+        sqlite3_exec(db, "PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = MEMORY", NULL,
+                     NULL, NULL);
+    }
+    sqlite3_close(db);
+    g_free(address);
+}
+
 store *store_open(const char *file, store_mode mode, GError **error)
 {
     static const int flags[] = {
@@ -726,7 +741,11 @@ store *store_open(const char *file, store_mode mode, GError **error)
         if (had_log) {
             keep_log_apart(s, error ? *error : NULL);
         }
+        const bool has_begun_log = s->has_begun_log;
         free_store(s);
+        if (file && has_begun_log && !had_log) {
+            leave_log_mode(file);
+        }
         return NULL;
     }
     s->is_open = true;

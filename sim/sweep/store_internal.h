@@ -16,6 +16,7 @@ struct store {
     bool has_made_log;  /* as a reader; see store_lacks_log() */
     bool in_transaction;
     GError *failure;        /* has undone a transaction, so nothing more is written; NULL: none */
+    bool has_begun_log;     /* it has set the mode WAL */
     bool has_new_runs;      /* a sweep has added some */
     GHashTable *statements; /* prepared statements, by the address of their text */
     GHashTable *properties, *metrics; /* name -> ID; empty if the database is only read */
