@@ -160,6 +160,9 @@ typedef enum output_kind {
 /* Can this output be written without destroying the work of a user? It changes nothing, so call it
  * before long work. Returns EXIT_AS_EXPECTED, or the exit status after an error was printed. */
 int cli_check_output(const char *file, output_kind kind);
+/* The work of a user that such an output would destroy, as in "is a database, which would be lost",
+ * or NULL. `file` is no link. */
+const char *cli_work_in(const char *file, output_kind kind);
 /* Only one output can use standard output. A test that runs several commands in one process calls
  * this between them. */
 void cli_release_stdout(void);

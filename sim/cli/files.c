@@ -302,10 +302,10 @@ static bool is_other_document(const char *file, output_kind kind)
            (cli_has_extension(file, ".gp") || cli_has_extension(file, ".tex"));
 }
 
-/* The work of a user that this output would destroy, or NULL. `--out *.lua` does that if the name
- * of the output was forgotten. A scenario can read other data files with other parameters, so no
- * list of inputs is complete for a command that changes parameters. */
-static const char *work_in(const char *file, output_kind kind)
+/* `--out *.lua` names such a file if the name of the output was forgotten. A scenario can read
+ * other data files with other parameters, so no list of inputs is complete for a command that
+ * changes parameters. */
+const char *cli_work_in(const char *file, output_kind kind)
 {
     struct stat status;
     if (stat(file, &status) != 0 || !S_ISREG(status.st_mode)) {
@@ -382,7 +382,7 @@ int cli_check_output(const char *file, output_kind kind)
         return EXIT_AS_EXPECTED;
     }
     char *real = realpath(file, NULL);
-    const char *work = work_in(real ? real : file, kind), *reason = why_unwritable(file);
+    const char *work = cli_work_in(real ? real : file, kind), *reason = why_unwritable(file);
     free(real);
     if (work) {
         complain("%s: this file %s; choose another file for this output%s", file, work,

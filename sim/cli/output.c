@@ -32,9 +32,11 @@ enum { UNFINISHED_MAX = 32, EMPTY = 64, REMOVE = 128 /* in a request to the help
 static struct {
     const char *volatile unfinished; /* the temporary name; NULL: a free entry */
     const char *name;
+    output_kind kind;
     bool by_helper;
 } unfinished_files[UNFINISHED_MAX];
-static int helper = -1; /* its socket; a request is the index of an entry */
+enum { NAME_IS_TAKEN = HELPER_ENDED - 1 }; /* in place of an errno */
+static int helper = -1;                    /* its socket; a request is the index of an entry */
 
 void complain(const char *format, ...)
 {
@@ -92,10 +94,13 @@ static int copy_in_place(const char *unfinished, const char *name)
 }
 
 /* The file gets its name, or is removed. Returns 0 or an errno. Removing is safe in signal
- * handlers. */
+ * handlers. The file stays as it is if the user has meanwhile given its name to a file of value. */
 static int finish_here(int i, bool keep)
 {
     const char *unfinished = unfinished_files[i].unfinished;
+    if (keep && cli_work_in(unfinished_files[i].name, unfinished_files[i].kind)) {
+        return NAME_IS_TAKEN;
+    }
     int code = keep && rename(unfinished, unfinished_files[i].name) != 0 ? errno : 0;
     if (keep && code == 0) {
         return 0;
@@ -385,6 +390,7 @@ int output_open_as(output *o, const char *name, output_kind kind)
         int entry = find_unfinished(NULL);
         g_assert(entry >= 0);
         unfinished_files[entry].name = o->path;
+        unfinished_files[entry].kind = kind;
         unfinished_files[entry].by_helper = false;
         unfinished_files[entry].unfinished = o->unfinished;
     }
@@ -413,6 +419,10 @@ bool output_close(output *o)
     if (code == HELPER_ENDED) { /* a confined process can neither rename nor remove the file */
         complain("%s: " HELPER_ENDED_WORDS ", so this output can still have the name %s", o->name,
                  o->unfinished);
+    } else if (code == NAME_IS_TAKEN) {
+        complain("%s: a file with this name has appeared, which would be lost; so this output has "
+                 "the name %s",
+                 o->name, o->unfinished);
     } else if (code != 0) {
         complain_unwritable(is_stdout ? "standard output" : o->name, code);
     }
