@@ -67,6 +67,7 @@ struct accesses {
     uint32_t component;              /* the memory that clients use */
     uint32_t components;             /* a bit for it, and for each component that it uses */
     bool has_unknown;                /* the access of one of its messages is not known */
+    bool has_second_copy;            /* of a duplicated message; it can wait in a queue */
     cause causes[CAUSES_REMEMBERED]; /* a ring buffer */
     uint64_t cause_count;
     recent in_flight;           /* number of a SEND of these components -> its origin */
@@ -202,7 +203,8 @@ static void on_send(accesses *a, const record *r)
     }
     if (origin != UNKNOWN && !facts_of(a, r)->is_after_fault) {
         uint32_t requester = accesses_requester(a, r), page = page_of(a, r);
-        origin = origin_of_waiting(a, requester, page, origin);
+        const bool can_be_for_copy = a->has_second_copy && requester != NOBODY;
+        origin = origin_of_waiting(a, requester, page, can_be_for_copy ? UNKNOWN : origin);
         if (requester == r->node && page != NOBODY) {
             own_send sent = {r->number, origin, r->node, page, r->node != r->peer};
             g_array_append_val(a->own_sends, sent);
@@ -240,7 +242,8 @@ static void on_arrival(accesses *a, const record *r)
 {
     int64_t origin = UNKNOWN;
     if (is_of_memory(a, r)) {
-        recent_take(&a->in_flight, r->cause, &origin);
+        const bool is_first = recent_take(&a->in_flight, r->cause, &origin);
+        a->has_second_copy |= !is_first && r->kind == RECORD_RECEIVE;
         remember(a, r->number, origin);
     }
 }
