@@ -251,6 +251,7 @@ static bool has_stuck_worker(const process_graph *g)
 
 /* The records do not say whether the scenario has a duration, so the words fit both cases. */
 #define SET_DURATION "set a `duration` longer than this run"
+#define OR_SERVE ", or call p:serve() in processes that are meant to go on"
 
 /* A process that waits only since a later time has waited for the smaller part of the run. It can
  * be a client that has received many answers, and the end of the run has stopped its server. */
@@ -263,8 +264,8 @@ static int64_t middle_of_run(const process_graph *g)
     return last / 2;
 }
 
-/* How can processes that have not ended do so? */
-static const char *advice(const process_graph *g)
+/* How can processes that have not ended do so? No `duration` helps a loop that is endless. */
+static const char *advice(const process_graph *g, bool *can_be_endless)
 {
     const int64_t middle = middle_of_run(g);
     uint32_t future = 0;
@@ -279,7 +280,8 @@ static const char *advice(const process_graph *g)
         was_served |= is_client && p->body.since > middle;
         future |= p->body.future;
     }
-    return continues ? "; " SET_DURATION ", or call p:serve() in processes that are meant to go on"
+    *can_be_endless = cycles;
+    return continues ? "; " SET_DURATION OR_SERVE
            : future & (FUTURE_FAULT | FUTURE_END)
                ? "; the run ended before a planned fault: " SET_DURATION
            : future & FUTURE_EVENT
@@ -672,10 +674,12 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
     if (awaits_kill && unfinished == 0) {
         g_string_append(text, "; " SET_DURATION);
     } else if (stuck == 0 && unfinished > 0 && end.settled) {
-        g_string_append(text, advice(g));
-        g_string_append(text, end.is_short && g_str_has_suffix(text->str, SET_DURATION)
-                                  ? ", or a longer `settle`"
-                                  : "");
+        bool can_be_endless;
+        g_string_append(text, advice(g, &can_be_endless));
+        if (g_str_has_suffix(text->str, SET_DURATION)) {
+            g_string_append(text, end.is_short ? ", or a longer `settle`" : "");
+            g_string_append(text, can_be_endless ? OR_SERVE : "");
+        }
     }
     *result = (finding){.verdict = stuck > 0                 ? VERDICT_VIOLATED
                                    : doubt || unfinished > 0 ? VERDICT_INCONCLUSIVE

@@ -432,6 +432,11 @@ static const struct ending {
      VERDICT_INCONCLUSIVE,
      "not ended: a (line 2) in p:sleep(...); set a `duration` longer than this run, or call "
      "p:serve() in "},
+    {"an endless loop whose last message is in flight",
+     "nodes = 2, run = mutex.token_ring {}, links = { latency = '5ms' }, duration = '2s'",
+     A("while true do p:lock(0) p:sleep('10ms') p:unlock(0) end"), VERDICT_INCONCLUSIVE,
+     "not ended: a (line 2) before a request for resource 0; the run ended before a message or a "
+     "timer that was pending: set a `duration` longer than this run, or call p:serve() in "},
     {"a process of a paused node", MEMORY ", faults = { at('5ms', pause(0)) }", A("p:sleep('9ms')"),
      VERDICT_VIOLATED,
      "a (line 2) is in p:sleep(...) on node 0, which stays paused; from 5.00 ms on, it cannot"},
