@@ -74,7 +74,9 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
                                plural_s(x->config.nodes));
         summary_append_byzantine(&x->config, text);
         g_string_append(text, "\n  ");
-        explore_append_bounds(x, text);
+        exploration all = *x; /* a violation can come from a search with fewer times */
+        all.times.allowed = ALLOWS_MORE;
+        explore_append_bounds(&all, text);
         g_string_append_printf(text, "\n\n  %s\n", r->name);
         r->has_begun = true;
     }
