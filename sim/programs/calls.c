@@ -43,7 +43,8 @@ enum { FREE_LOOKS = 5000, CALLS_IN_TURN = 100, TIME_OF_TURN = 100000, LOOKS_MAX 
 
 static bool is_date(uint64_t clock)
 {
-    return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+    return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
+           clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
 }
 
 /* Negative numbers are those of other threads and processes. */
@@ -147,7 +148,11 @@ static void show_clock(thread *t, const system_call *c)
     const struct timeval day = {now.tv_sec, now.tv_nsec / microsecond};
     switch (c->number) {
     case SYS_clock_gettime:
-        answer_with(t, 0, c->arguments[1], &now, sizeof now);
+        if ((clockid_t)first > CLOCK_TAI) {
+            answer(t, -EINVAL);
+        } else {
+            answer_with(t, 0, c->arguments[1], &now, sizeof now);
+        }
         break;
     case SYS_gettimeofday:
         answer_with(t, 0, first, &day, sizeof day);
@@ -590,7 +595,8 @@ static bool is_allowed(const thread *t, const system_call *c)
     case SYS_ioctl:
         return is_harmless_request(request);
     case SYS_fcntl: /* the owner of a descriptor receives signals; a lease blocks others */
-        return request != F_SETOWN && request != F_SETOWN_EX && request != F_SETLEASE;
+        return request != F_SETOWN && request != F_SETOWN_EX && request != F_SETLEASE &&
+               !(request == F_SETFL && (c->arguments[2] & O_ASYNC)); /* a terminal sets the owner */
     default:
         return process == 0 || is_own_process(t->program, process);
     }

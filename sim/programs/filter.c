@@ -172,20 +172,22 @@ static bool install(struct sock_filter *code, unsigned short length)
     return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){length, code}) == 0;
 }
 
-/* Before Linux 6.2, Landlock lets O_TRUNC empty a file that is not opened for writing. A filter
- * cannot read the flags of openat2(), so that call does not exist. */
-static bool refuse_truncation(int call, unsigned flags_index)
+/* Before Linux 6.2, Landlock lets O_TRUNC empty a file that is not opened for writing. No version
+ * sees a file that is opened neither for reading nor for writing. A filter cannot read the flags of
+ * openat2(), so that call does not exist. */
+static bool refuse_unseen_opening(int call, unsigned flags_index)
 {
     enum { OPENAT2 = 437 };
     struct sock_filter all[] = {
         LOAD(nr),
         IF_EQUAL(OPENAT2, 0, 1),
         RETURN(SECCOMP_RET_ERRNO | ENOSYS),
-        IF_EQUAL(call, 0, 5),
+        IF_EQUAL(call, 0, 6),
         LOAD(args[flags_index]),
         BPF_STMT(BPF_ALU | BPF_AND | BPF_K, O_TRUNC | O_ACCMODE),
-        IF_EQUAL(O_TRUNC | O_RDONLY, 1, 0),
-        IF_EQUAL(O_TRUNC | O_ACCMODE, 0, 1), /* neither for reading nor for writing */
+        IF_EQUAL(O_TRUNC | O_RDONLY, 2, 0),
+        IF_EQUAL(O_ACCMODE, 1, 0),
+        IF_EQUAL(O_TRUNC | O_ACCMODE, 0, 1),
         RETURN(SECCOMP_RET_ERRNO | EPERM),
         RETURN(SECCOMP_RET_ALLOW),
     };
@@ -245,7 +247,7 @@ bool filter_calls(void)
     all[REFUSES] = (struct sock_filter)RETURN(SECCOMP_RET_ERRNO | EPERM);
     return drop_privileges() && prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
 #ifdef SYS_open
-           refuse_truncation(SYS_open, 1) &&
+           refuse_unseen_opening(SYS_open, 1) &&
 #endif
-           refuse_truncation(SYS_openat, 2) && refuse_escapes() && install(all, ALL);
+           refuse_unseen_opening(SYS_openat, 2) && refuse_escapes() && install(all, ALL);
 }

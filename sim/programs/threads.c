@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 #include <time.h>
 
-enum { PAUSE_NS = 2000000, ALONE_US = 1000000, ROUND_MAX_US = 1000000 };
+enum { PAUSE_NS = 2000000, RETRIES_US = 20000, ALONE_US = 1000000, ROUND_MAX_US = 1000000 };
 
 static GHashTable *all_threads; /* ID -> thread *, of all programs */
 
@@ -328,27 +328,47 @@ static gint64 computed_us(const program *p)
     return sum;
 }
 
-/* To be called if a thread runs, but nothing has happened for a while. *since: computed_us() at the
- * first such call, or -1. */
-static void on_silence(program *p, gint64 *since)
+static gsize collected(const program *p)
 {
-    gsize written = p->lines->len + p->remarks->len;
+    return p->lines->len + p->remarks->len;
+}
+
+/* To be called if a thread runs, but nothing has happened for a while. *since: computed_us() at the
+ * first such call, or -1. The thread can need room for its output: it blocks then, or tries again
+ * and again. Otherwise its pipes stay as they are, so they are full at the same point in each run.
+ * Returns false if it has written too much. */
+static bool on_silence(program *p, gint64 *since)
+{
+    const gsize before = collected(p);
     guint running = count_running(p, false);
     bool blocks = running > 0 && count_running(p, true) == running;
-    program_collect(p); /* perhaps it only waits until somebody reads what it writes */
-    blocks &= p->lines->len + p->remarks->len == written;
     gint64 computed = computed_us(p);
     *since = *since < 0 ? computed : *since;
+    const bool has_room = !(blocks || computed - *since > RETRIES_US) || program_collect(p);
+    blocks &= collected(p) == before;
     if (blocks || computed - *since > ALONE_US) {
         p->steps += blocks;
         start_second(p);
     }
+    return has_room;
+}
+
+/* All threads wait, and one of them can wait for room in a pipe. Returns true if they must try
+ * their calls again. *tried: collected() when they have last done so. */
+static bool make_room(program *p, gsize *tried)
+{
+    enum { PIPE_BYTES_MIN = 2048 }; /* fewer cannot fill a pipe, even if it has only one page */
+    const bool was_full = program_collect(p) && collected(p) - *tried >= PIPE_BYTES_MIN;
+    *tried = was_full ? collected(p) : *tried;
+    p->steps += was_full;
+    return was_full;
 }
 
 threads_end threads_run(program *p, int owner, int patience_s, int64_t *wake)
 {
     struct pollfd dasim = {.fd = owner, .events = POLLIN};
     gint64 begin = g_get_monotonic_time(), last_round = begin, silent_since = -1;
+    gsize tried = collected(p);
     while (!p->has_ended) {
         gint64 now = g_get_monotonic_time();
         begin += MAX(now - last_round - ROUND_MAX_US, 0); /* dasim was stopped, as by Ctrl-Z */
@@ -362,14 +382,14 @@ threads_end threads_run(program *p, int owner, int patience_s, int64_t *wake)
             continue;
         }
         if (count_running(p, false) == 0 && !start_next(p) && !has_killed_thread(p)) {
+            if (make_room(p, &tried)) {
+                continue;
+            }
             *wake = earliest(p);
             return THREADS_WAIT;
         }
-        if (!wait_for_event()) {
-            on_silence(p, &silent_since);
-            if (!program_collect(p) || poll(&dasim, 1, 0) > 0) {
-                return THREADS_RUN_ON;
-            }
+        if (!wait_for_event() && (!on_silence(p, &silent_since) || poll(&dasim, 1, 0) > 0)) {
+            return THREADS_RUN_ON;
         }
     }
     return THREADS_ENDED;

@@ -143,7 +143,9 @@ static GHashTable *program_files; /* path -> struct stat, from before its conten
 static bool watch_file(const char *name, const char *path)
 {
     struct stat status;
-    bool is_of_system = g_str_has_prefix(name, "/usr/") || g_str_has_prefix(name, "/bin/");
+    const bool is_of_system =
+        (g_str_has_prefix(name, "/usr/") || g_str_has_prefix(name, "/bin/")) &&
+        !strstr(name, "/../");
     if (external_digests < 0 || is_of_system || stat(path, &status) != 0 ||
         !S_ISREG(status.st_mode)) {
         return false;
@@ -242,9 +244,24 @@ static void keep_words(lua_State *L, int index, const location *p, const char *c
     }
 }
 
+/* A program without a folder is searched in PATH, as after `go install`. */
+static void keep_installed(lua_State *L, int index, const location *p, const char *program)
+{
+    char path[4096];
+    char *found =
+        external_digests >= 0 && !strchr(program, '/') ? g_find_program_in_path(program) : NULL;
+    g_strlcpy(path, found ? found : "", sizeof path);
+    g_free(found);
+    if (path[0] == '/') {
+        keep_word(L, index, p, path);
+    }
+}
+
 void data_keep_program(lua_State *L, int index, const location *p)
 {
-    keep_words(L, index, p, take_text(L, index, p), 0);
+    const char *command = take_text(L, index, p);
+    keep_words(L, index, p, command, 0);
+    keep_installed(L, index, p, words_of(L, command));
 }
 
 /* The size of the comma or the line end at `at`; 0 at the end of the file. */

@@ -164,6 +164,7 @@ gchar **g_strsplit(const gchar *text, const gchar *separator, gint max);
 
 gchar *g_shell_quote(const gchar *text);
 gboolean g_shell_parse_argv(const gchar *line, gint *count, gchar ***words, GError **error);
+gchar *g_find_program_in_path(const gchar *program);
 
 /* --------------------------------------------------------------------------- text.c: GString */
 

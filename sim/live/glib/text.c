@@ -230,6 +230,13 @@ gboolean g_shell_parse_argv(const gchar *line, gint *count, gchar ***words, GErr
     return FALSE;
 }
 
+/* It finds none, for the same reason. */
+gchar *g_find_program_in_path(const gchar *program)
+{
+    (void)program;
+    return NULL;
+}
+
 gchar *g_shell_quote(const gchar *text)
 {
     GString *quoted = g_string_new("'");
