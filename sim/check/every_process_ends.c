@@ -201,7 +201,7 @@ static const char *mark_doubtful(process_graph *g, bool is_short)
                : "; no attempt can succeed, and the run does not show whether a server gives up";
 }
 
-/* A process of which p:serve() would be true: it waits for requests, or only sleeps. */
+/* A process of which p:serve() would be true: it waits for requests, only sleeps, or takes turns. */
 static bool could_serve(const process_graph *g)
 {
     bool could = false;
@@ -209,8 +209,8 @@ static bool could_serve(const process_graph *g)
         const process *p = process_at(g, i);
         const bool has_clients =
             p->blocked.is_of_server && (p->blocked.scope > BLOCKED_BY_ENDS || next_in_chain(g, p));
-        could |=
-            p->is_stuck && !p->body.serves && (has_clients || p->body.awaits == AWAITS_NOTHING);
+        could |= p->is_stuck && !p->body.serves &&
+                 (has_clients || p->body.awaits == AWAITS_NOTHING || takes_turns(g, p));
     }
     return could;
 }

@@ -388,6 +388,19 @@ bool is_on_paused_node(const process_graph *g, const process *p)
     return g->paused[p->node].record > 0 || (p->body.future & FUTURE_RESUME);
 }
 
+bool takes_turns(const process_graph *g, const process *p)
+{
+    bool takes = false;
+    for (uint32_t component = 0; p->step == PROCESS_REPEATS && component < STACK_MAX; component++) {
+        const caller *c = find_caller(g->descriptors, p->node, component, p->body.index);
+        for (guint i = 0; c && i < c->ends->len; i++) {
+            const uint64_t object = g_array_index(c->ends, open_end, i).object;
+            takes |= use_of(c, object).last_release > p->hopeless.record;
+        }
+    }
+    return takes;
+}
+
 bool tries_resource_again(const process *p)
 {
     return p->body.serves && p->step != PROCESS_WAITS &&

@@ -118,6 +118,9 @@ static inline bool is_before_death(const process_body *body)
 /* The process cannot continue because its node is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);
 
+/* Its endless loop takes a lock and returns it. It can poll in this way, or do useful work. */
+bool takes_turns(const process_graph *g, const process *p);
+
 /* It is a server whose last calls have all failed to take the same locks, were futile, have found
  * no room, or have only read words. */
 bool tries_again(const process *p);

@@ -349,7 +349,8 @@ static process *enter_cycle(const process_graph *g, process *p)
 /* Processes that are without hope since the same time. */
 typedef struct stuck_group {
     guint count;
-    bool repeats; /* one of them is in a loop */
+    bool repeats;     /* one of them is in a loop */
+    bool takes_turns; /* ... which can be useful work, and can have begun much earlier */
 } stuck_group;
 
 static void append_chain(const process_graph *g, GString *text, process *p, guint *count,
@@ -359,6 +360,7 @@ static void append_chain(const process_graph *g, GString *text, process *p, guin
         p->is_listed = true;
         group->count++;
         group->repeats |= p->step == PROCESS_REPEATS;
+        group->takes_turns |= takes_turns(g, p);
         if ((*count)++ < NAMED_MAX) {
             g_string_append(text, text->len > 0 ? "; " : "");
             append_wait(g, text, p);
@@ -369,9 +371,12 @@ static void append_chain(const process_graph *g, GString *text, process *p, guin
 /* "; from 7.00 ms on, none of them can continue" */
 static void append_since(GString *text, int64_t at, const stuck_group *group)
 {
-    g_string_append_printf(text, "; from %s on, %s %s", duration_format(at).text,
+    g_string_append_printf(text, "; from %s on%s, %s %s", duration_format(at).text,
+                           group->takes_turns ? " at the latest" : "",
                            group->count > 1 ? "none of them can" : "it cannot",
-                           group->repeats ? "make progress" : "continue");
+                           group->takes_turns ? "end"
+                           : group->repeats   ? "make progress"
+                                              : "continue");
 }
 
 /* There is no room for the other stuck processes. Returns their number. */

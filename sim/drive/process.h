@@ -214,6 +214,7 @@ typedef struct process_status {
     process_awaits awaits;
     operation_kind loop_kind; /* REPEATS: `kind`, or that of the call before its sleep ... */
     uint32_t loop_object;     /* ... and the same for `object` */
+    uint32_t loop_line;       /* the line of this call before its sleep; 0: there is none */
     operation_kind kind;      /* of its last operation that blocks */
     uint32_t object; /* LOCK: the resource; CALL, ASK, HEAR: the component; AWAIT: as in the
                           * operation */

@@ -244,6 +244,7 @@ static void describe_loop(const process *p, process_status *out)
     const bool polls = out->kind == OPERATION_SLEEP && out->awaits != AWAITS_NOTHING && has_words;
     out->loop_kind = polls ? last : out->kind;
     out->loop_object = polls ? p->loop.last_object : out->object;
+    out->loop_line = polls ? (uint32_t)p->loop.last_line : 0;
 }
 
 bool process_status_of(const processes *self, const world *w, uint32_t id, process_status *out)

@@ -91,6 +91,7 @@ typedef struct process_loop {
     last_change began;               /* the first look after the last step that was none */
     uint64_t has_looked;             /* since that step */
     uint32_t last_kind, last_object; /* of the last operation that was no sleep */
+    int64_t last_line;               /* its line, if it was a step of a period; otherwise 0 */
     uint64_t can_change;             /* the same as in a period, for the last step */
     uint64_t repeats;                /* process_repeats() at the last step */
     uint64_t used_at;                /* the last of `steps` that has used something up; 0: none */

@@ -333,8 +333,8 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
     process_loop *l = &process_state_of(self, w)->processes[id].loop;
     process_reach reach = reach_of(o);
     last_change now = {world_now(w), world_records(w), 0};
+    const processes_config *c = &self->config;
     if (reach == REACH_NOTHING) { /* sleeps in earlier lines can be no part of the loop */
-        const processes_config *c = &self->config;
         const uint64_t line = UINT64_C(1) << (c->line ? c->line(c->context, id) : 0) % 64;
         l->rests = l->sleep_lines & line ? l->rests : now;
         l->sleep_lines |= line;
@@ -342,6 +342,7 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
         l->sleep_lines = 0;
         l->last_kind = o->kind;
         l->last_object = o->object;
+        l->last_line = c->line && l->looks.length > 0 ? c->line(c->context, id) : 0;
         l->began = l->has_looked ? l->began : now;
         l->has_looked = true;
     }

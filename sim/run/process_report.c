@@ -115,7 +115,9 @@ static void report(const session *s, uint32_t process, const process_status *sta
                          .awaits = status->awaits,
                          .object = status->object,
                          .holder = status->holder,
-                         .line = (uint32_t)scenario_process_line(of, process),
+                         .line = status->step == PROCESS_REPEATS && status->loop_line > 0
+                                     ? status->loop_line
+                                     : (uint32_t)scenario_process_line(of, process),
                          .serves = scenario_process_serves(of, process) ||
                                    (status->is_of_round && status->step == PROCESS_CONTINUES),
                          .cycles = status->cycles,

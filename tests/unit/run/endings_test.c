@@ -437,6 +437,10 @@ static const struct ending {
      A("while true do p:lock(0) p:sleep('10ms') p:unlock(0) end"), VERDICT_INCONCLUSIVE,
      "not ended: a (line 2) before a request for resource 0; the run ended before a message or a "
      "timer that was pending: set a `duration` longer than this run, or call p:serve() in "},
+    {"a loop that sleeps in another line than that of its call", MEMORY,
+     A(MUTEXES "p:lock(x)") B(MUTEXES "repeat p:sleep('1ms')\n until p:try_lock(x)"),
+     VERDICT_VIOLATED,
+     "b (line 4) is in an endless loop with p:try_lock(mutex x), which a held when it ended"},
     {"a process of a paused node", MEMORY ", faults = { at('5ms', pause(0)) }", A("p:sleep('9ms')"),
      VERDICT_VIOLATED,
      "a (line 2) is in p:sleep(...) on node 0, which stays paused; from 5.00 ms on, it cannot"},
