@@ -201,7 +201,7 @@ static const char *mark_doubtful(process_graph *g, bool is_short)
                : "; no attempt can succeed, and the run does not show whether a server gives up";
 }
 
-/* A process of which p:serve() would be true: it waits for requests, only sleeps, or takes turns. */
+/* p:serve() would be true of a process that waits for requests, only sleeps, or takes turns. */
 static bool could_serve(const process_graph *g)
 {
     bool could = false;
