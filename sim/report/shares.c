@@ -25,7 +25,8 @@ static estimate share_of_seeds(uint64_t count, uint64_t runs, uint64_t seeds)
  * end allows any verdict for them. */
 static double upper_end(tally n, uint64_t seeds)
 {
-    return share_of_seeds(n.count + n.undecided, n.runs + n.undecided, seeds).high;
+    const uint64_t most = MIN(n.count + n.incomplete, n.runs) + n.undecided;
+    return share_of_seeds(most, n.runs + n.undecided, seeds).high;
 }
 
 /* "323 of 1000" and "32.3 % (29.4 .. 35.3 %)"; "0 of 1000" and "at most 0.37 %". `left_out`: the
@@ -50,7 +51,7 @@ static void add_share(text_table *t, tally n, uint64_t seeds, double upper, uint
         g_string_printf(text, "at most %s %%", high);
     } else if (n.count == n.runs) {
         g_string_printf(text, "at least %s %%", low);
-    } else if (n.undecided > 0) {
+    } else if (n.undecided > 0 || n.incomplete > 0) {
         g_string_printf(text, "%s .. %s %%", low, high);
     } else {
         g_string_printf(text, "%s %% (%s .. %s %%)", share, low, high);
@@ -62,6 +63,10 @@ static void add_share(text_table *t, tally n, uint64_t seeds, double upper, uint
     if (n.failed > 0) {
         g_string_append_printf(text, ", with %" PRIu64 " failed run%s", n.failed,
                                plural_s(n.failed));
+    }
+    if (n.incomplete > 0) {
+        g_string_append_printf(text, ", with %" PRIu64 " incomplete run%s", n.incomplete,
+                               plural_s(n.incomplete));
     }
     if (n.untested > 0 && n.untested < n.runs) {
         g_string_append_printf(text, ", never tested in %" PRIu64 " run%s", n.untested,
@@ -136,7 +141,8 @@ static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
     tally n = {.count = count_at(row, 1),
                .runs = count_at(row, 2),
                .undecided = count_at(row, 6),
-               .failed = count_at(row, 6)};
+               .failed = count_at(row, 6),
+               .incomplete = count_at(row, 7)};
     uint64_t seeds = count_at(row, 5);
     add_share(t, n, seeds, upper_end(n, seeds), 0);
     if (sqlite3_column_type(row, 3) == SQLITE_NULL) {
@@ -153,6 +159,10 @@ static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
 
 /* SQL: the number of failed runs of cell l. What lets a run fail can be a violation. */
 #define FAILED_RUNS "(SELECT count(*) FROM failures f WHERE f.cell = l.value)"
+
+/* SQL: the number of its runs that a limit or an error has ended. */
+#define INCOMPLETE_RUNS                                                                            \
+    "(SELECT count(*) FROM runs r WHERE r.cell = l.value AND r.status BETWEEN 1 AND 5)"
 
 /* SQL: the verdicts of each property in each cell. Also of properties that can have any verdict: a
  * scenario names them to count violations. */
@@ -246,10 +256,11 @@ bool report_append_cases(store *s, const analysis *a, text_table_style style, GS
         "WITH parts AS ("
         "  SELECT k.name, k.reached, k.runs, k.seed, iif(k.reached > 0, l.key, NULL) AS cell, "
         "         " FAILED_RUNS " AS failed, "
+        "         iif(k.reached < k.runs, " INCOMPLETE_RUNS ", 0) AS incomplete, "
         "         min(k.runs + " FAILED_RUNS ") OVER (PARTITION BY k.name) AS seeds "
         "  FROM json_each(?1) l JOIN cases k ON k.cell = l.value) "
-        "SELECT name, sum(reached), sum(runs), min(cell), seed, seeds, sum(failed) FROM parts "
-        "GROUP BY name ORDER BY name",
+        "SELECT name, sum(reached), sum(runs), min(cell), seed, seeds, sum(failed), "
+        "       sum(incomplete) FROM parts GROUP BY name ORDER BY name",
         "lrll",
         {"case", "reached in runs", "share (95 % interval)", "first run", NULL},
         add_case,

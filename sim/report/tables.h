@@ -98,6 +98,7 @@ typedef struct tally {
     uint64_t undecided;   /* further runs without a verdict */
     uint64_t failed;      /* those of `undecided` that have no result at all */
     uint64_t untested;    /* those of `runs` that had nothing to check */
+    uint64_t incomplete;  /* those of `runs` that could have reached the case if they had gone on */
 } tally;
 
 /* A row of that table. */
