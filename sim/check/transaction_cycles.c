@@ -154,7 +154,7 @@ static const char *anomaly_of(const GArray *cycle, const char *of_several)
         demanded += kind == WW_DEMANDED;
     }
     if (missed == 0 && demanded > 0) { /* no read shows these orders, but each has missed a value */
-        return demanded > 1 ? "G2-item" : "G-single";
+        return "G-single";
     }
     return missed > 1 ? of_several : missed == 1 ? "G-single" : kinds & WR ? "G1c" : "G0";
 }

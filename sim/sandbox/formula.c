@@ -56,7 +56,13 @@ void formula_free(formula *f)
 
 bool formula_needs_square(const char *text)
 {
-    return strstr(text, "n^0.5") != NULL;
+    static const char root[] = "n^0.5";
+    for (const char *at = strstr(text, root); at; at = strstr(at + 1, root)) {
+        if (!g_ascii_isdigit(at[strlen(root) + strspn(at + strlen(root), "0")])) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool formula_applies(const char *text, int64_t n)

@@ -297,7 +297,7 @@ Test (transactions, snapshot_isolation_allows_only_write_skew) {
           "other (T1: node 0 at 1 ns, T2: node 1 at 2 ns)");
     judge(
         &snapshot_isolation, "0:r1a11a22 1:r2a13a24 0=. 1=.",
-        "G2-item: T1 must commit before T2, because both append to list 1 and T1 reads it without "
+        "G-single: T1 must commit before T2, because both append to list 1 and T1 reads it without "
         "the other value; T2 must commit before T1, because both append to list 2 and T2 reads it "
         "without the other value (T1: node 0 at 1 ns, T2: node 1 at 2 ns)");
     judge(&snapshot_isolation, "0:r1a21 0=. 1:a15r2a22 1=.",
