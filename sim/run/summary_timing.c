@@ -26,6 +26,10 @@ enum { FAULTS_NAMED_MAX = 3 };
 /* If it is not known how much of a timeout is needed, an error of this part of it can matter. */
 enum { UNKNOWN_MARGIN = 10 };
 
+typedef struct period {
+    char words[64];
+} period;
+
 typedef struct timing {
     uint32_t component;
     const component_config *config;
@@ -35,7 +39,7 @@ typedef struct timing {
     int64_t slowest;     /* delay of a message */
     int64_t fastest;     /* the same */
     int64_t usual;       /* the same; see summary_doubts_timing() */
-    const char *period;  /* of `slowest`, if the run or its metrics have another maximum */
+    period period;       /* of `slowest`, if the run or its metrics have another maximum */
     int64_t slack;       /* a shorter pause is harmless */
     int64_t clock_slack; /* and so is a smaller step of a clock */
     int64_t drift_slack; /* or a smaller error from its rate */
@@ -87,20 +91,40 @@ static int64_t allowed_drift(const component_config *c)
                                                                                           : -1;
 }
 
-static const char *period_of(const metrics *m, slow_message slowest, int64_t until)
+/* Record 0: no verdict is a surprise. */
+static moment_of_run last_violation(const run_result *r)
 {
+    moment_of_run last = {0};
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (is_surprise(v)) {
+            take_later(&last, (moment_of_run){v->finding.record, v->finding.at});
+        }
+    }
+    return last;
+}
+
+/* A violation of liveness can have causes after the moment that its verdict names. */
+static period period_of(const run_result *r, slow_message slowest, int64_t until)
+{
+    const metrics *m = r->metrics;
     if (slowest.delay < metrics_slowest_until(m, until).delay) {
-        return "during the wait for a timeout, ";
+        return (period){"during the wait for a timeout, "};
     }
     if (slowest.delay < metrics_slowest_until(m, INT64_MAX).delay) {
-        bool was_in_flight = slowest.delay > until - slowest.sent_at;
-        return was_in_flight ? "among those sent until the violation, " : "until the violation, ";
+        const moment_of_run violation = last_violation(r);
+        const bool is_later = violation.record > 0 && violation.at < until;
+        period p;
+        g_snprintf(p.words, sizeof p.words, "%suntil %s, ",
+                   slowest.delay > until - slowest.sent_at ? "among those sent " : "",
+                   is_later ? duration_format(until).text : "the violation");
+        return p;
     }
     if (slowest.delay <= histogram_max(m->delay)) {
-        return "";
+        return (period){""};
     }
-    return slowest.sent_at < m->warm_up ? "in the warm-up, "
-                                        : "after the measured part of the run, ";
+    return slowest.sent_at < m->warm_up ? (period){"in the warm-up, "}
+                                        : (period){"after the measured part of the run, "};
 }
 
 const char *timeout_rule(const dasim_param *param)
@@ -119,6 +143,13 @@ static bool has_timeout_rule(const component_config *c)
     return has;
 }
 
+static bool measures_time(const world *w, uint32_t component)
+{
+    const component_config *c = &world_config_of(w)->stack[component];
+    return (c->algorithm->timers && c->algorithm->timers[0]) || component_timeout(c) > 0 ||
+           world_has_read_clock(w, component);
+}
+
 static timing timing_of(uint32_t component, const run_result *r, int64_t until)
 {
     const component_config *c = &world_config_of(r->world)->stack[component];
@@ -131,7 +162,7 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
                 .drift = allowed_drift(c),
                 .slowest = slowest.delay,
                 .fastest = metrics_all_delays(r->metrics).min,
-                .period = period_of(r->metrics, slowest, until)};
+                .period = period_of(r, slowest, until)};
     int64_t half = t.timeout / 2;
     int64_t delay = t.slowest < half ? t.slowest : t.fastest; /* a pause can have delayed it */
     /* At most half of the timeout, because it can be meant for more than two messages. */
@@ -149,7 +180,8 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
     t.was_right = algorithm_provides(c->algorithm, DASIM_DETECTOR) &&
                   (suspicion->number == 0 || suspicion->at > until);
     t.is_monotonic = c->algorithm->assumes & DASIM_MONOTONIC_CLOCK;
-    t.sees_steps = !t.is_monotonic || world_config_of(r->world)->clocks.lacks_monotonic;
+    t.sees_steps = (!t.is_monotonic || world_config_of(r->world)->clocks.lacks_monotonic) &&
+                   (measures_time(r->world, component) || world_config_of(r->world)->processes > 0);
     return t;
 }
 
@@ -525,7 +557,7 @@ static bool append_clock(GString *text, const timing *t, const wrong_clock *c)
     }
     const bool names_slowest = is_fast && !t->has_overdue && t->slowest > 0; /* 0: none arrived */
     if (names_slowest) {
-        g_string_append_printf(text, "%sthe slowest message took %s, and ", t->period,
+        g_string_append_printf(text, "%sthe slowest message took %s, and ", t->period.words,
                                duration_format(t->slowest).text);
     }
     g_string_append_printf(text, "the %s clock of node %" PRIu32 " %s %s %s to %s%s",
@@ -616,11 +648,16 @@ static void append_offsets(GString *text, const timing *t, const run_result *r, 
     }
 }
 
-static bool is_harmless_pause(const timing *t, const timing_fault *f, const breaches *b,
+/* A pause that lasts beyond the violation can also matter for a later timeout, or for a component
+ * that reads its clock. */
+static bool is_harmless_pause(const timing *t, const timing_fault *f, const run_result *r,
                               moment_of_run until)
 {
-    return f->kind == TIMING_PAUSE && f->end.record > 0 && f->end.record <= until.record &&
-           !breaches_overlaps_timeout(b, t->component, f->since.at, f->end, until.record);
+    const bool lasts = f->end.record > until.record;
+    return f->kind == TIMING_PAUSE && f->end.record > 0 &&
+           !(lasts && world_has_read_clock(r->world, t->component)) &&
+           !breaches_overlaps_timeout(r->breaches, t->component, f->since.at, f->end,
+                                      lasts ? UINT64_MAX : until.record);
 }
 
 /* If the component declares no timeout, its shortest timer stands for one. */
@@ -663,7 +700,7 @@ static causes append_faults(GString *text, const timing *t, const run_result *r,
         if (f->kind == TIMING_PAUSE && has_delayed(f, r, slowest)) {
             found.longest_pause = MAX(found.longest_pause, f->amount);
         }
-        if (f->since.at > until.at || is_harmless_pause(t, f, r->breaches, until) ||
+        if (f->since.at > until.at || is_harmless_pause(t, f, r, until) ||
             is_byzantine(r, f->node)) {
             continue; /* but the delays that its pause explains are no slow messages */
         }
@@ -791,8 +828,8 @@ static void append_jitter(GString *text, const timing *t)
 {
     if (text->len == 0 && !t->was_right && 0 < t->interval && t->interval < t->timeout &&
         t->slowest < t->timeout / 2 && t->slowest - t->fastest >= t->timeout - t->interval) {
-        g_string_append_printf(text, POSSIBLE_CAUSE "%smessages took from %s to %s", t->period,
-                               duration_format_beside(t->fastest, t->slowest).text,
+        g_string_append_printf(text, POSSIBLE_CAUSE "%smessages took from %s to %s",
+                               t->period.words, duration_format_beside(t->fastest, t->slowest).text,
                                duration_format_beside(t->slowest, t->fastest).text);
         append_timeout(text, t, 0);
     }
@@ -802,13 +839,7 @@ static void append_jitter(GString *text, const timing *t)
  * likelier cause. Returns the time up to which messages count. */
 static int64_t time_of_suspects(const timing *t, const run_result *r, moment_of_run until)
 {
-    moment_of_run dated = {0};
-    for (guint i = 0; i < r->verdicts->len; i++) {
-        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        if (is_surprise(v)) {
-            take_later(&dated, (moment_of_run){v->finding.record, v->finding.at});
-        }
-    }
+    const moment_of_run dated = last_violation(r);
     const bool is_earlier = t->timeout > 0 && dated.record > 0 && dated.at < until.at;
     return is_earlier && slowest_suspect(t, r, dated).delay >= t->timeout / 2 ? dated.at : until.at;
 }
@@ -930,7 +961,7 @@ static char *words_of_own_timing(uint32_t component, const run_result *r, moment
                                !is_alone        ? "; " ALSO_POSSIBLE
                                : can_be_in_time ? POSSIBLE_CAUSE
                                                 : "",
-                               period_of(r->metrics, slowest, sent_until),
+                               period_of(r, slowest, sent_until).words,
                                duration_format_beside(slowest.delay, t.timeout).text);
         if (is_alone) {
             append_timeout(text, &t, slowest.delay);
@@ -953,13 +984,6 @@ static char *words_of_own_timing(uint32_t component, const run_result *r, moment
         append_overdue(text, &t, r, &overdue, until.at);
     }
     return g_string_free(text, text->len == 0);
-}
-
-static bool measures_time(const world *w, uint32_t component)
-{
-    const component_config *c = &world_config_of(w)->stack[component];
-    return (c->algorithm->timers && c->algorithm->timers[0]) || component_timeout(c) > 0 ||
-           world_has_read_clock(w, component);
 }
 
 /* The timeouts of a component that measures no time are those of the components below it, such as a

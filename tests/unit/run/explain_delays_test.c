@@ -191,6 +191,29 @@ Test (explain_delays, the_slowest_message_has_its_period_if_it_is_not_the_maximu
     expect_words(SLOWER("500ms", ""), "in the warm-up, the slowest message took 6.00", true);
 }
 
+/* Node 2 never decides. `timers`, `on_request` and `rest` complete the scenario. */
+#define DECIDING(timers, on_request, rest)                                                         \
+    "local a = algorithm { name = 'a', provides = 'consensus', promises = { 'termination' }, "     \
+    "requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } }, "           \
+    "assumes = { 'timely' }, messages = { D = {} }, on_timer = { " timers " }, "                   \
+    "on_request = { PROPOSE = function(me) me:send(2, 'D') " on_request " end }, "                 \
+    "on_message = { D = function(me) me:disarm('t') me:indicate('DECIDE', { value = 1 }) "         \
+    "  if me.id == 1 then me:send(3, 'D') end end } } "                                            \
+    "return scenario { nodes = 4, run = a {}, duration = '1s', "                                   \
+    "links = { latency = '7ms', link(1, 3, { latency = '9ms' }) }, "                               \
+    "faults = { drop('D', nth(1)), at('3ms', request(0, 'PROPOSE', { value = 1 })), " rest " } }"
+
+Test (explain_delays, a_period_that_ends_after_the_violation_has_its_time) {
+    expect_words(DECIDING("t = function(me) me:send({ 0, 1 }, 'D') end", "me:arm('t', '50ms')", ""),
+                 "among those sent until 53.0 ms, the slowest", true);
+}
+
+Test (explain_delays, a_pause_during_the_violation_is_no_cause_if_no_timer_expires) {
+    expect_words(DECIDING("t = function() end", "me:send({ 0, 1 }, 'D') me:arm('t', '500ms')",
+                          "at('2ms', pause(1, { lasts = '90ms' }))"),
+                 "was paused", false);
+}
+
 #define LATE_HOLD                                                                                  \
     "return scenario { nodes = 3, "                                                                \
     "run = mutex.coordinator { request_timeout = '10ms', alive_timeout = '5ms' }, "                \
