@@ -602,6 +602,18 @@ static bool is_allowed(const thread *t, const system_call *c)
     }
 }
 
+/* The standard output and error stay blocking. For the program, dasim then reads them at once.
+ * Otherwise Node.js would keep text in a queue, and lose it when it ends. */
+static bool sets_mode_of_output(const thread *t, const system_call *c)
+{
+    const int descriptor = (int)c->arguments[0];
+    const uint32_t request = (uint32_t)c->arguments[1];
+    const bool sets =
+        c->number == SYS_ioctl ? request == FIONBIO : c->number == SYS_fcntl && request == F_SETFL;
+    return sets && (status_is_same_pipe(t->id, descriptor, t->program->out) ||
+                    status_is_same_pipe(t->id, descriptor, t->program->notes));
+}
+
 /* Does the call only switch a timer off? */
 static bool stops_timer(const thread *t, const system_call *c)
 {
@@ -679,10 +691,12 @@ void call_begins(thread *t)
     case SYS_sched_setaffinity:
     case SYS_fcntl:
     case SYS_ioctl:
-        if (is_allowed(t, &c)) {
-            thread_continue(t, false);
-        } else {
+        if (!is_allowed(t, &c)) {
             answer(t, -EPERM);
+        } else if (sets_mode_of_output(t, &c)) {
+            answer(t, 0);
+        } else {
+            thread_continue(t, false);
         }
         break;
     case SYS_sched_getaffinity: /* runtimes start a thread for each processor: there is one */

@@ -105,6 +105,8 @@ bool status_is_stopped_by(pid_t id, int signal);
 uint64_t status_memory_files_kib(pid_t id, GHashTable *counted);
 /* Is this a pipe without bytes that still has a writer? */
 bool status_pipe_is_empty(pid_t id, int descriptor);
+/* Is this the other end of the pipe `own` of this process? */
+bool status_is_same_pipe(pid_t id, int descriptor, int own);
 /* Does read() wait if there are no bytes? */
 bool status_read_waits(pid_t id, int descriptor);
 

@@ -19,7 +19,6 @@ enum { OUTPUT_MAX = 1 << 20, INPUT_MAX = 16 << 20, STATUS_UNWATCHED = 126, STATU
 enum { PATIENCE_S = 10, PATIENCE_AT_END_S = 2 };
 enum { KEPT_MAX = 1 << 14 };   /* bytes of last_remarks */
 enum { ERROR_SHOWN_MAX = 60 }; /* bytes; a verdict must have room for the last line, too */
-enum { SUBSTITUTE = 0x1A };    /* for a zero byte, which would end the text */
 
 /* ------------------------------------------------------------------------------------- start */
 
@@ -203,9 +202,12 @@ static void collect(int from, GString *to)
     while (size > 0 && to->len <= OUTPUT_MAX) {
         size = read(from, bytes, sizeof bytes);
         for (ssize_t i = 0; i < size; i++) {
-            bytes[i] = bytes[i] == '\0' ? SUBSTITUTE : bytes[i];
+            if (bytes[i] == '\0') { /* it would end the text */
+                g_string_append(to, "\\0");
+            } else {
+                g_string_append_c(to, bytes[i]);
+            }
         }
-        g_string_append_len(to, bytes, MAX(size, 0));
     }
 }
 
@@ -229,7 +231,8 @@ static bool follows_error(const char *line)
     return *line == '\0' || g_ascii_isspace(*line) || strcmp(line, "}") == 0 ||
            g_str_has_prefix(line, "Node.js v") || g_str_has_prefix(line, "Require stack:") ||
            g_str_has_prefix(line, "- /") || g_str_has_prefix(line, "note: ") ||
-           strcmp(line, "stack backtrace:") == 0 || g_str_has_prefix(line, "Emitted 'error' event");
+           g_str_has_prefix(line, "(Use `node ") || strcmp(line, "stack backtrace:") == 0 ||
+           g_str_has_prefix(line, "Emitted 'error' event");
 }
 
 /* A line of a stack trace of Java or JavaScript: "    at main (a.js:1:7)", "    at A.f(...)". */
@@ -259,15 +262,29 @@ static bool has_mark_of_error(const char *line)
            (g_str_has_prefix(line, "SUMMARY: ") && strstr(line, "Sanitizer: "));
 }
 
+/* "TypeError: ..." or "AssertionError [ERR_ASSERTION]: ...". Its message can have further lines. */
+static bool begins_with_error(const char *line)
+{
+    const size_t size = strcspn(line, " :"), end = strlen("Error");
+    return size >= end && line[size] != '\0' && strncmp(line + size - end, "Error", end) == 0 &&
+           (line[size] == ':' || line[size + 1] == '[');
+}
+
 /* The last line that names an error with a stack trace; NULL: there is none. Python writes this
  * line after the calls, other languages before them. */
 static const char *find_error(char **lines)
 {
+    enum { MESSAGE_LINES_MAX = 40 };
     const char *error = NULL;
+    char **head = NULL; /* of an error whose calls are still to come */
     bool is_in_traceback = false;
     for (char **line = lines; *line; line++) {
         const char *text = without_margin(*line);
-        if (!follows_error(text)) {
+        head = begins_with_error(text) && !is_in_traceback ? line : head;
+        if (is_call(*line)) {
+            error = head && line - head <= MESSAGE_LINES_MAX ? without_margin(*head) : error;
+            head = NULL;
+        } else if (!follows_error(text)) {
             bool has_calls = is_in_traceback || (line[1] && is_call(line[1]));
             error = has_calls || has_mark_of_error(text) ? text : error;
             is_in_traceback = g_str_has_suffix(text, "Traceback (most recent call last):");
@@ -465,6 +482,27 @@ bool program_has_input(const program *p)
     return p->input->len > 0 || (ioctl(p->in, FIONREAD, &size) == 0 && size > 0);
 }
 
+/* Each line of the standard error gets a mark in the reply. */
+static gsize reply_size(const program *p)
+{
+    gsize size = p->lines->len + p->remarks->len;
+    for (const char *c = p->remarks->str; *c; c++) {
+        size += *c == '\n';
+    }
+    return size;
+}
+
+/* The first lines of the standard error can show where an endless loop has begun. */
+static void report_flood(program *p, GString *reply)
+{
+    g_string_printf(reply,
+                    "its program has written too much at one instant, most of it to its standard "
+                    "%s; the limit is about 1 MiB; is there an endless loop?",
+                    p->remarks->len > p->lines->len ? "error" : "output");
+    g_string_truncate(p->remarks, KEPT_MAX);
+    prepend_remarks(p, reply);
+}
+
 bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped,
                       GString *reply, int64_t *wake)
 {
@@ -475,7 +513,10 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
     p->clock = MAX(p->clock, now);
     p->looks = program_is_busy(p) ? p->looks : 0;
     threads_end end = give(p, owner, line, wake);
-    bool has_room = program_collect(p);
+    if (!program_collect(p) || reply_size(p) > OUTPUT_MAX - KEPT_MAX) { /* room for a failure */
+        report_flood(p, reply);
+        return false;
+    }
     const char *failure = find_failure(p, end, wake);
     take_lines(p, reply); /* the last lines of a program count, so they stand before the reason */
     g_string_append(reply, failure ? failure : "");
@@ -483,11 +524,7 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
     p->has_refused_start &= reply->len == 0;
     p->has_windows_line &= reply->len == 0;
     prepend_remarks(p, reply);
-    if (!has_room || reply->len > OUTPUT_MAX) {
-        g_string_assign(reply, "its program has written more than 1 MiB without reading the "
-                               "next line; is there an endless loop?");
-        return false;
-    }
+    g_string_truncate(reply, OUTPUT_MAX); /* a failure can quote a long line */
     return failure == NULL;
 }
 

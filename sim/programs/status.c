@@ -105,6 +105,15 @@ bool status_pipe_is_empty(pid_t id, int descriptor)
     return is_empty;
 }
 
+bool status_is_same_pipe(pid_t id, int descriptor, int own)
+{
+    char path[64];
+    struct stat here, there;
+    snprintf(path, sizeof path, "/proc/%d/fd/%d", id, descriptor);
+    return fstat(own, &here) == 0 && stat(path, &there) == 0 && here.st_dev == there.st_dev &&
+           here.st_ino == there.st_ino;
+}
+
 bool status_read_waits(pid_t id, int descriptor)
 {
     char name[32];
