@@ -83,6 +83,10 @@ const char *confirm_why_no_proof(const exploration *x, GString *text)
                ? "a handler stores a time minus a duration, and a time is compared with 0, but the "
                  "search cannot tell whether the stored time is negative early in a run; "
                  "store the time itself, and subtract later"
+           : ((r->omissions & OMITS_START) || r->readers_in_c != 0) &&
+                   times_have_offsets(x->scenario)
+               ? "with the offsets of `clocks`, a clock can be 0 or less, but in a search it never "
+                 "is, and a handler can depend on that; remove `clocks` to search the other runs"
            : r->omissions & OMITS_CONVERSION
                ? "a process waits in p:flock() to change the kind of its lock, and the runs in "
                  "which others overtake it then were not searched; unlock the file first"

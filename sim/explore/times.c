@@ -118,6 +118,11 @@ static bool is_zero(const distribution *d)
                : distribution_sample(d, 0) == 0 && distribution_sample(d, UINT64_MAX) == 0;
 }
 
+bool times_have_offsets(const scenario *s)
+{
+    return !is_zero(&s->world.clocks.offset) || !is_zero(&s->world.clocks.sync_error);
+}
+
 /* A `base` without a limit is tried with a value that most timeouts do not reach. */
 static int64_t longest_base(const times *t, const time_bounds *base)
 {
@@ -198,8 +203,7 @@ const char *times_read(times *t, const scenario *s, const world *w, const client
         }
     }
     add_params(t, s);
-    if (!is_zero(&clocks->offset) || !is_zero(&clocks->drift) || clocks->wander_every > 0 ||
-        !is_zero(&clocks->sync_error)) {
+    if (times_have_offsets(s) || !is_zero(&clocks->drift) || clocks->wander_every > 0) {
         *key = "clocks";
         return "its `clocks` are not exact";
     }

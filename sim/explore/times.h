@@ -60,4 +60,7 @@ bool times_refine(times *t);
 /* "latency 1.00 ms to 3.00 ms, think 0, hold 5.00 ms" */
 void times_append(const times *t, const client_program *clients, GString *text);
 
+/* Can a clock be ahead or behind from the start? */
+bool times_have_offsets(const scenario *s);
+
 #endif

@@ -1,5 +1,6 @@
--- A violation comes from a search with fewer latencies, but the head of --for is about all of them.
--- explore --for limit | 0 | latency 1.00 ms to 5.00 ms$
+-- A violation comes from a search with fewer latencies, but the head of --for is about all of them
+-- (see tests/cli/run).
+-- explore | 1 | all links have their shortest `base`
 local limit = param("limit", "4ms")
 local ping = algorithm {
   name = "ping",
