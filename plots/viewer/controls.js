@@ -153,7 +153,7 @@ function wordsOfCall(call) {
 function controlOf({ group, entry, index, section, words, parameter }, nodes, unit) {
     const name = lastName(group.head), quantity = entry.groups.length === 0 ? quantityOf(entry.tokens, unit) : null;
     if (name === 'param' && group.kind === '(') {
-        return index === 1 ? paramControl(group, quantity, parameter, nodes) : null;
+        return index === 1 && nameOfParam(group) !== null ? paramControl(group, quantity, parameter, nodes) : null;
     }
     if (!quantity) {
         return null;
@@ -171,6 +171,9 @@ function controlOf({ group, entry, index, section, words, parameter }, nodes, un
     const isLocal = label === 'nodes' && quantity.amount === 1; /* processes of one node: others would do nothing */
     return { label, help: '', section: isNth || isLocal ? 'count' : CONTROL_ORDER.includes(label) ? label : section, ...optionsFor(quantity, { min: isCount ? 1 : 0 }) };
 }
+
+/* null: the name is computed, as in param("hold" .. i). */
+const nameOfParam = ({ entries: [first] }) => (first?.tokens.length === 1 ? textOfLua(first.tokens[0]) : null);
 
 /* param("loss", "1%", "ratio of lost messages") */
 function paramControl(group, quantity, parameter, nodes) {
@@ -195,8 +198,8 @@ function wordsToChoose(help) {
 function paramPlaces(text, name) {
     const found = [];
     const visit = (group) => group.entries.forEach((entry) => entry.groups.forEach((nested) => {
-        const [first, value] = nested.head === 'param' ? nested.entries : [];
-        if (value?.tokens.length > 0 && textOfLua(first.tokens[0]) === name) {
+        const [, value] = nested.head === 'param' ? nested.entries : [];
+        if (value?.tokens.length > 0 && nameOfParam(nested) === name) {
             const { tokens } = value, { from } = tokens[0], to = endOfValue(value);
             found.push({ text: text.slice(from, to), from, to, tokens });
         }
@@ -206,14 +209,19 @@ function paramPlaces(text, name) {
     return found;
 }
 
-/* A text may call param() several times with the same name; all must have the same value. */
+/* A text may call param() several times with the same name; the calls of one run must have the same value.
+ * One with another value is in another branch, and gets a control of its own. */
 function joinParameters(controls) {
-    const joined = new Map();
+    const joined = new Map(), valueOf = ({ options, chosen }) => options[chosen].words;
     for (const control of controls) {
-        if (joined.has(control.id)) {
-            joined.get(control.id).places.push(...control.places);
+        let { id } = control;
+        while (joined.has(id) && valueOf(joined.get(id)) !== valueOf(control)) {
+            id += '+';
+        }
+        if (joined.has(id)) {
+            joined.get(id).places.push(...control.places);
         } else {
-            joined.set(control.id, control);
+            joined.set(id, { ...control, id });
         }
     }
     return [...joined.values()];

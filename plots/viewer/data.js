@@ -229,14 +229,14 @@ function readSpans(run, columns) {
     run.spans = spans;
 }
 
-/* The fields of a node in the order of their slots. */
+/* The fields of a node in the order of their slots. `owner` is the entry of the stack, which can have an algorithm twice. */
 function listFields(about) {
     const fields = [];
     let slot = 0;
     about.stack.forEach((component) => {
         for (const list of ['state', 'stable']) {
             for (const field of component[list]) {
-                fields.push({ ...field, slot, component: component.name, isStable: list === 'stable' });
+                fields.push({ ...field, slot, component: component.name, owner: component, isStable: list === 'stable' });
                 slot += field.count;
             }
         }

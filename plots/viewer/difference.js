@@ -102,7 +102,8 @@ function firstDifferenceLink() {
 /* The verdicts before and after an edit. */
 function bothVerdictsInWords() {
     const outcomes = app.runs.map(({ about }) => JSON.stringify([about.exitStatus, about.verdicts.map((v) => [v.property, v.verdict, v.asExpected])]));
-    const same = outcomes[0] === outcomes[1] ? 'The change makes no difference to records and verdicts.' : 'The records are the same, but the verdicts are not.';
+    const same = app.runs[0].about.digest !== app.runs[1].about.digest ? 'The runs differ only in what the page leaves out, such as the end of a long list.'
+        : outcomes[0] === outcomes[1] ? 'The change makes no difference to records and verdicts.' : 'The records are the same, but the verdicts are not.';
     return [...app.runs.map((run) => h('span.of-run', h('b', `${run.side}:`), verdictsInWords(run))),
         app.difference ? firstDifferenceLink() : h('span.quiet', same)];
 }

@@ -333,7 +333,8 @@ function whatHappened(run, violation) {
         const edges = deadlockAt(run, index), spans = [...new Set(edges.map(({ client }) => client))].map((client) => ({ ...client, since: index }));
         if (spans.length > 1) {
             const stuck = endlessWaits(run).filter((span) => span.since <= index);
-            const isForever = spans.every(({ node, client }) => stuck.some((span) => span.node === node && span.client === client)); /* no timeout and no victim has ended it */
+            const isDecided = !run.about.verdicts.some((v) => v.property === 'every_request_granted' && v.verdict === 'inconclusive');
+            const isForever = isDecided && spans.every(({ node, client }) => stuck.some((span) => span.node === node && span.client === client)); /* no timeout and no victim has ended it */
             return { ...of(`${clientsInWords(run, spans)} wait ${areConnected(edges) ? 'for each other' : 'in separate cycles'}${isForever ? ' forever' : ''}`, spans), because: deadlockInWords(run, edges) };
         }
     } else if (property === 'every_request_granted') {

@@ -114,7 +114,7 @@ function stateTables(run, index) {
     const parts = [];
     for (const component of run.about.stack) {
         for (const isStable of [false, true]) {
-            const fields = run.fields.filter((f) => f.component === component.name && f.isStable === isStable);
+            const fields = run.fields.filter((f) => f.owner === component && f.isStable === isStable);
             if (fields.length > 0) {
                 parts.push(h('h2', `${isStable ? 'Stable storage' : 'State'} of n${node} · ${component.name}`),
                     !hasField(run, fields[0], node, index) ? h('p.quiet', isStable ? 'Empty.' : 'None: the node is down.') : h('table.state', fields.map((field) => h('tr', { title: field.help },
@@ -131,7 +131,7 @@ function slotValue(field, slot, state) {
 
 /* The number of values that are in use: another field of the same list can contain it. With `changed`, the number before the event. */
 function countInUse(run, field, state, changed = new Map()) {
-    const length = field.used && run.fields.find((f) => f.name === field.used && f.component === field.component && f.isStable === field.isStable);
+    const length = field.used && run.fields.find((f) => f.name === field.used && f.owner === field.owner && f.isStable === field.isStable);
     return length ? Math.min(field.count, Number(changed.get(length.slot) ?? state.values[length.slot])) : field.count;
 }
 

@@ -384,7 +384,12 @@ function oddMessages(run, scene) {
     for (let m = 0; m < run.messageSend.length && run.messageSend[m] <= index; m++) {
         const sent = run.messageSend[m], end = run.messageEnd[m], from = run.node[sent], to = run.peer[sent];
         const isUnknown = end < 0 && isPartOfRun(run); /* it can have arrived in a record that is not in the page */
-        if (to < 0 || from === to || isUnknown || isBackground(run, sent) || !concerns(run, scene, m) || hasOtherSubject(run, scene, m)) {
+        if (to < 0 || from === to || isUnknown || isBackground(run, sent) || hasOtherSubject(run, scene, m)) {
+            continue;
+        }
+        const isCopy = run.messageEnd.subarray(run.firstMessage[sent], m).some((copy) => run.kind[copy] === KIND.RECEIVE);
+        const isRemote = !concerns(run, scene, m);
+        if (isRemote && !(isCopy && scene.isWaiting && run.kind[end] === KIND.RECEIVE)) { /* a copy can misdirect what a node waits for */
             continue;
         }
         const isOver = end >= 0 && end <= index, what = end >= 0 ? run.what[run.whatOf[end]] : null;
@@ -402,9 +407,9 @@ function oddMessages(run, scene) {
         if (isOver && ['changed', 'corrupt'].includes(what.reason)) {
             add('changed');
         }
-        if (run.messageEnd.subarray(run.firstMessage[sent], m).some((copy) => run.kind[copy] === KIND.RECEIVE)) {
+        if (isCopy) {
             if (isOver) {
-                add('twice', end === run.cause[index] ? 10 : scene.isWaiting && end <= named && to === run.node[named] && run.kind[named] === KIND.RECEIVE ? 6 : 1); /* most if the violation is the reaction to it */
+                add('twice', isRemote ? WEIGHTS.crash - WEIGHTS.twice : end === run.cause[index] ? 10 : scene.isWaiting && end <= named && to === run.node[named] && run.kind[named] === KIND.RECEIVE ? 6 : 1); /* most if the violation is the reaction to it */
                 found.at(-1).arrivals = arrivalsOf(run, sent, index);
             }
             continue;
@@ -698,11 +703,12 @@ function withLossBeside(run, scene, reasons) {
     return reasons.map((reason) => (reason === loss ? { ...reason, isAlternative: true } : reason));
 }
 
-/* An algorithm can survive a copy but not a change, or copies of only one type of message. The first other one gets `isAlternative`. */
+/* An algorithm can survive a copy but not a change, or copies of only one type of message; and a slow message but no copy.
+ * The first other one gets `isAlternative`. */
 function withDamageBeside(run, scene, reasons) {
     const [best] = reasons, isDamage = ({ kind }) => kind === 'twice' || kind === 'changed';
     const differs = ({ kind, index }) => kind !== best.kind || run.whatOf[index] !== run.whatOf[best.index];
-    const other = best && isDamage(best) && reasons.find((reason) => isDamage(reason) && reason.weight >= WEIGHTS.crash && differs(reason));
+    const other = best && (isDamage(best) || (isSlowMessage(best) && best.weight < WEIGHTS.named)) && reasons.find((reason) => isDamage(reason) && reason.weight >= WEIGHTS.crash && differs(reason));
     return reasons.map((reason) => (reason === other ? { ...reason, isAlternative: true } : reason));
 }
 
@@ -744,13 +750,13 @@ function withLossBeforeOldDelays(run, scene, reasons) {
     return first ? [...ahead.filter((reason) => !isOld(reason)), { ...first, isAlternative: true }, ...old, ...reasons.slice(place + 1)] : reasons;
 }
 
-/* Leases and logs are made for partitions, so a pause, a clock or the loss of stable storage stands beside one. A slow node stands
- * beside a wrong suspicion. The first such reason gets `isAlternative`. */
+/* Many algorithms are made for partitions and copies, so a pause, a clock or the loss of stable storage stands beside one. A slow node
+ * stands beside a wrong suspicion. The first such reason gets `isAlternative`. */
 function withFaultBeside(run, scene, reasons) {
     const [best] = reasons, breaksMore = ({ kind, fault, weight }) =>
         (kind === 'crash' ? !fault.lasts && lossOfStorage(run, fault) === 2 : ['pause', 'clock'].includes(kind) && weight >= WEIGHTS.crash);
     const other = !best || best.weight >= WEIGHTS.named || scene.isLasting ? undefined
-        : ['partition', 'cut'].includes(best.kind) ? reasons.find(breaksMore)
+        : ['partition', 'cut', 'twice'].includes(best.kind) ? reasons.find(breaksMore)
             : best.kind === 'suspicion' ? reasons.find(({ kind, m }) => kind === 'late' && slowReceiver(run, m) >= 0) : undefined;
     return reasons.map((reason) => (reason === other ? { ...reason, isAlternative: true } : reason));
 }

@@ -172,7 +172,7 @@ function versionOf(about) {
     for (const [name, value] of Object.entries(settings)) {
         const places = paramPlaces(files[0].text, name);
         const written = places.map((place) => writeSetting(place, value));
-        if (places.length > 0 && !written.includes(null)) {
+        if (new Set(places.map(({ text }) => text)).size === 1 && !written.includes(null)) { /* branches can have other defaults */
             files[0].text = places.reduceRight((text, { from, to }, i) => replaceRange(text, from, to, written[i]), files[0].text);
             delete settings[name];
         }

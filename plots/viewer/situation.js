@@ -113,7 +113,7 @@ function copiesShown(run, count) {
 }
 
 function copiesAt(run, node, index) {
-    const value = run.fields.find((field) => field.name === 'value'), valid = run.fields.find((field) => field.name === 'valid');
+    const [value, valid] = ['value', 'valid'].map((name) => run.fields.find((field) => field.name === name && field.owner === run.about.stack.at(-1)));
     /* Only the role shows what `valid` means: in a memory of the user, it can be about other nodes. */
     if (!value || value.count < run.about.resources || (valid && valid.role !== 'reader')) {
         return [];
@@ -126,7 +126,7 @@ function copiesAt(run, node, index) {
 }
 
 function lastChange(run, component, node, index) {
-    const { start, slot } = run.changes, fields = run.fields.filter((field) => field.component === component.name && !field.array && !field.values && field.type !== 'time');
+    const { start, slot } = run.changes, fields = run.fields.filter((field) => field.owner === component && !field.array && !field.values && field.type !== 'time');
     for (let i = changesUpTo(run, node, index) - 1, from = Math.max(start[node], i - 40); i >= from; i--) {
         const field = fields.find((candidate) => candidate.slot === slot[i]);
         if (field?.type === 'bool') {

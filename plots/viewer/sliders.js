@@ -90,7 +90,7 @@ function renderRow(control) {
             row.input.replaceChildren(...options.map(({ words }, i) => h('option', { value: i }, words)));
         }
     }
-    const set = Object.entries(settingsOf(versions.now)).find(([name]) => id === `param ${name}`); /* it replaces the value in the text */
+    const set = Object.entries(settingsOf(versions.now)).find(([name]) => id.replace(/\++$/, '') === `param ${name}`); /* it replaces the value in the text */
     const words = visibleText(set ? `${set[1]} (--set)` : options[chosen].words);
     row.name.textContent = visibleText(label);
     row.element.title = visibleText(help || label);

@@ -173,6 +173,12 @@ function settingsAreRead() {
     const written = (code, settings) => viewer.versionOf({ files: [{ name: 'x.lua', text: code }], settings }).files[0].text;
     equal(['a=70ms', 'a=1.1s', 'a=250us', 'a=2ms'].map((settings) => written('param("a", 2*ms)', settings)),
         ['70 * ms', '1100 * ms', '0.25 * ms', '2*ms'].map((value) => `param("a", ${value})`), 'a product keeps its unit');
+    const branches = 'if wan then t = param("a", "200ms") else t = param("a", "5ms") end';
+    equal(written(branches, 'a=5ms'), branches, 'a setting does not replace the default of another branch');
+    equal(viewer.findControls(branches).map(({ places }) => places.length), [1, 1], '... and each has a slider');
+    const computed = 'x, y = param("a" .. i, 5), param("a", 5)';
+    equal([written(computed, 'a=7'), viewer.findControls(computed).flatMap(({ places }) => places).length],
+        [computed.replace('"a", 5', '"a", 7'), 1], 'a computed name is another parameter');
     equal(viewer.findControls('scenario { links = { ["loss"] = "5%" } }').map(({ section }) => section), ['loss'], 'a key in brackets is that key');
 }
 
