@@ -255,10 +255,13 @@ static const char *without_margin(const char *line)
     return has_margin ? mark + 2 : line;
 }
 
-/* Go, and the sanitizers of C: "SUMMARY: AddressSanitizer: heap-buffer-overflow a.c:3 in main". */
+/* Go, the runtimes of Node.js and Python, and the sanitizers of C: "SUMMARY: AddressSanitizer:
+ * heap-buffer-overflow a.c:3 in main". */
 static bool has_mark_of_error(const char *line)
 {
-    return g_str_has_prefix(line, "panic: ") || g_str_has_prefix(line, "fatal error: ") ||
+    return g_str_has_prefix(line, "panic: ") || g_str_has_prefix(line, "FATAL ERROR: ") ||
+           g_str_has_prefix(line, "Fatal Python error: ") ||
+           g_str_has_prefix(line, "fatal error: ") ||
            (g_str_has_prefix(line, "SUMMARY: ") && strstr(line, "Sanitizer: "));
 }
 
@@ -271,12 +274,13 @@ static bool begins_with_error(const char *line)
 }
 
 /* The last line that names an error with a stack trace; NULL: there is none. Python writes this
- * line after the calls, other languages before them. */
-static const char *find_error(char **lines)
+ * line after the calls, other languages before them. `*first`: the same for the first error. */
+static const char *find_error(char **lines, const char **first)
 {
     enum { MESSAGE_LINES_MAX = 40 };
     const char *error = NULL;
     char **head = NULL; /* of an error whose calls are still to come */
+    *first = NULL;
     bool is_in_traceback = false;
     for (char **line = lines; *line; line++) {
         const char *text = without_margin(*line);
@@ -289,6 +293,8 @@ static const char *find_error(char **lines)
             error = has_calls || has_mark_of_error(text) ? text : error;
             is_in_traceback = g_str_has_suffix(text, "Traceback (most recent call last):");
         }
+        const bool is_group = error && g_str_has_prefix(error, "ExceptionGroup"); /* of errors */
+        *first = *first || head || is_group ? *first : error;
     }
     return error;
 }
@@ -334,7 +340,7 @@ static void append_last_remark(program *p, GString *reply)
 {
     char *text = g_strconcat(p->last_remarks->str, p->remarks->str, NULL);
     char **lines = g_strsplit(text, "\n", -1);
-    const char *error = find_error(lines), *last = NULL;
+    const char *first, *error = find_error(lines, &first), *last = NULL;
     for (char **line = lines; *line; line++) {
         last = follows_error(*line) ? last : *line;
         last = without_margin(*line) == error ? error : last;
@@ -394,9 +400,10 @@ static void prepend_remarks(program *p, GString *reply)
 {
     GString *all = g_string_new(NULL);
     char **remarks = g_strsplit(g_strchomp(p->remarks->str), "\n", -1);
-    const char *error = find_error(remarks);
+    const char *first, *last = find_error(remarks, &first);
     for (char **r = remarks; *r; r++) {
-        char mark = without_margin(*r) == error ? PROGRAM_ERROR : PROGRAM_REMARK;
+        const char *text = without_margin(*r);
+        char mark = text == first || text == last ? PROGRAM_ERROR : PROGRAM_REMARK;
         g_string_append_printf(all, "%c%s\n", mark, *r);
     }
     g_string_prepend(reply, all->str);
@@ -499,6 +506,9 @@ static void report_flood(program *p, GString *reply)
                     "its program has written too much at one instant, most of it to its standard "
                     "%s; the limit is about 1 MiB; is there an endless loop?",
                     p->remarks->len > p->lines->len ? "error" : "output");
+    if (p->lines->len > p->remarks->len && strchr(p->lines->str, '\n') == NULL) {
+        g_string_assign(reply, "its program has written about 1 MiB without a newline");
+    }
     g_string_truncate(p->remarks, KEPT_MAX);
     prepend_remarks(p, reply);
 }

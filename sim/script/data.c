@@ -205,8 +205,13 @@ static void keep_word(lua_State *L, int index, const location *p, const char *na
         if (strlen(text) == size) {
             keep_source(L, name, text, size);
         }
-    } else if (is_watched) {
+        return;
+    }
+    if (is_watched) {
         note_outside_file(L, path);
+    }
+    if (g_file_test(path, G_FILE_TEST_IS_REGULAR)) { /* so that no output replaces it */
+        g_ptr_array_add(script_of(L)->out->data_files, g_strdup(path));
     }
 }
 

@@ -27,6 +27,24 @@ bool external_has_remarks(const scenario *s, const world *w)
     return find_remark(s, w, &node) != REMARK_NONE;
 }
 
+/* The last error of the node `first` and of the next nodes, if `text` does not quote it yet. */
+static void append_other_errors(const world *w, uint32_t first, GString *text)
+{
+    enum { NAMED_MAX = 3 };
+    for (uint32_t node = first, named = 0; node < world_nodes(w) && named < NAMED_MAX; node++) {
+        const char *last = external_state_of(w, node)->last_error;
+        if (strstr(text->str, last)) {
+            continue;
+        }
+        if (node == first) {
+            g_string_append_printf(text, "; the last one: %s", last);
+        } else {
+            g_string_append_printf(text, "; the last one of node %" PRIu32 ": %s", node, last);
+        }
+        named++;
+    }
+}
+
 char *external_warning(const scenario *s, const world *w)
 {
     uint32_t node = 0;
@@ -35,12 +53,13 @@ char *external_warning(const scenario *s, const world *w)
         return NULL;
     }
     const external_state *of_node = external_state_of(w, node);
-    const char *last = of_node->last_error;
-    const bool has_other = kind == REMARK_ERROR && *last && strcmp(last, of_node->remark) != 0;
-    return g_strdup_printf("the program of node %" PRIu32 "%s: %s%s%s", node,
-                           kind == REMARK_ERROR ? " has written a stack trace" : "",
-                           of_node->remark, has_other ? "; the last one: " : "",
-                           has_other ? last : "");
+    GString *text = g_string_new(NULL);
+    g_string_printf(text, "the program of node %" PRIu32 "%s: %s", node,
+                    kind == REMARK_ERROR ? " has written a stack trace" : "", of_node->remark);
+    if (kind == REMARK_ERROR) {
+        append_other_errors(w, node, text);
+    }
+    return g_string_free(text, FALSE);
 }
 
 char *external_file_hint(const scenario *s, const world *w)
