@@ -35,8 +35,7 @@ const char *confirm_why_no_proof(const exploration *x, GString *text)
            : r->is_idle   ? "nothing happens within the bound: each first step of a node exceeds it"
            : r->transitions == 0 && !x->leaves_out_requests
                ? "nothing happens after on_boot and the messages of the nodes to themselves: no "
-                 "client "
-                 "requests anything, and there is no other message and no timer"
+                 "client requests anything, and there is no other message and no timer"
            : x->leaves_out_requests ? REQUESTS_LEFT_OUT
            : x->config.network.shape.kind == TOPOLOGY_RANDOM
                ? "each seed has another random_graph, and only one was searched; give its links "

@@ -569,7 +569,7 @@ char *progress_watch_words(const progress_watch *p, const session *s, const metr
     if (progress_watch_sees_loop(s) && processes_cycle(s->processes, s->world)) {
         g_string_append_printf(text,
                                "processes have only repeated the same steps since %s%s: set "
-                               "`duration` if they are meant to go on",
+                               "`duration` if they are meant to go on, and let each loop sleep",
                                duration_format(since).text, or_earlier);
         const int64_t certain_at = processes_certain_at(s->processes, s->world);
         if (certain_at >= 0) {

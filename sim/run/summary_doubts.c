@@ -7,7 +7,6 @@
 
 #include "base/duration.h"
 #include "base/exit_status.h"
-#include "base/exit_status.h"
 #include "kernel/backlogs.h"
 #include "plugin/plugin.h"
 
@@ -22,6 +21,9 @@ static void put_unused_variable(page *p, const scenario *s)
                                    s->unused_name, s->unused_line,
                                    s->unused_hint ? s->unused_hint
                                                   : "; use it in scenario { ... }, or delete it"));
+    }
+    if (s->unused_part) {
+        put_remark(p, "unused_part", "not used", g_strdup(s->unused_part));
     }
 }
 

@@ -56,7 +56,10 @@ static int64_t take_part(lua_State *L, int index, const location *p, dimension *
                    "a duration or a ratio");
     }
     if (wanted == DIMENSION_NUMBER) {
-        wanted = found == DIMENSION_RATIO ? DIMENSION_RATIO : DIMENSION_DURATION;
+        /* A first argument without a valid unit is probably meant to be like the second one. */
+        const dimension meant =
+            found == DIMENSION_NUMBER && index == 1 ? dimension_at(L, 2) : found;
+        wanted = meant == DIMENSION_RATIO ? DIMENSION_RATIO : DIMENSION_DURATION;
     }
     int64_t value = take_quantity(L, index, p, wanted, INT64_MIN, INT64_MAX);
     time_use(L, index, TIME_FOR_TIMER);

@@ -22,6 +22,8 @@ void *handle_new(lua_State *L, handle_kind kind, size_t size)
     memset(h, 0, size);
     h->kind = kind;
     h->line = line_of_caller(L);
+    int *first_line = &script_of(L)->first_lines[kind];
+    *first_line = *first_line > 0 ? *first_line : h->line;
     lua_rawgetp(L, LUA_REGISTRYINDEX, &keys[kind]);
     lua_setmetatable(L, -2);
     return h;

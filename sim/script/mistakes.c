@@ -180,6 +180,16 @@ static bool makes_step(lua_State *L, const char *function)
     return g_strv_contains(steps, function) && !can_have_own_method(&script_of(L)->text, function);
 }
 
+/* Keeps the first such remark, and frees `words`. */
+static void note_unused_part(lua_State *L, char *words)
+{
+    char text[160];
+    g_strlcpy(text, words, sizeof text);
+    g_free(words);
+    scenario *out = script_of(L)->out;
+    out->unused_part = out->unused_part ? out->unused_part : script_keep(L, text);
+}
+
 static void check_discarded(lua_State *L, const fact *f)
 {
     if (key_for_result(f->name)) {
@@ -198,6 +208,11 @@ static void check_discarded(lua_State *L, const fact *f)
             L, f->line,
             "%s() alone does nothing, because its result is a fault; put it into faults = { ... }",
             f->name);
+    }
+    if (strcmp(f->name, "param") == 0) { /* it can be meant to give a sweep more cells */
+        note_unused_part(L, g_strdup_printf("nothing uses the result of param() in line %d, so "
+                                            "--set and --grid change only labels",
+                                            f->line));
     }
 }
 
@@ -380,23 +395,34 @@ static void note_key_variable(key_variables *v, const fact *f)
     }
 }
 
+/* Is this key nil in the table for scenario { ... }? */
+static bool lacks_key(const script *s, const char *key)
+{
+    lua_State *L = s->L;
+    if (s->argument == 0) {
+        return false;
+    }
+    lua_rawgeti(L, LUA_REGISTRYINDEX, s->argument);
+    lua_pushstring(L, key);
+    const bool lacks = lua_istable(L, -2) && lua_rawget(L, -2) == LUA_TNIL;
+    lua_pop(L, 2);
+    return lacks;
+}
+
 static void refuse_key_outside(const key_variables *v)
 {
     lua_State *L = v->L;
     const script *s = script_of(L);
-    for (size_t i = 0; scenario_keys[i] && s->argument != 0; i++) {
+    for (size_t i = 0; scenario_keys[i]; i++) {
         const char *key = scenario_keys[i];
-        lua_rawgeti(L, LUA_REGISTRYINDEX, s->argument);
-        lua_pushstring(L, key);
-        bool is_missing = lua_istable(L, -2) && lua_rawget(L, -2) == LUA_TNIL;
         global_push(L, key);
-        if (is_missing && v->uses[i].line > 0 && !v->uses[i].is_read && !lua_isnil(L, -1) &&
+        if (lacks_key(s, key) && v->uses[i].line > 0 && !v->uses[i].is_read && !lua_isnil(L, -1) &&
             !lua_isfunction(L, -1)) { /* no key has a function */
             fail_at(L, v->uses[i].line,
                     "%s = ... outside of scenario { ... } does nothing; put it between the braces",
                     key);
         }
-        lua_pop(L, 3);
+        lua_pop(L, 1);
     }
 }
 
@@ -423,6 +449,29 @@ static void find_unused_variable(const script *s)
                        source_has_local(&text, v.at + 1, v.name) ? "local " : "", v.name);
             s->out->unused_name = script_keep(s->L, words);
             s->out->unused_line = source_line(&text, v.at);
+        }
+    }
+}
+
+/* The file has made faults, for example in a loop, but the scenario has no such key. With `nil` in
+ * its text, it probably does so on purpose. */
+static void find_unused_part(const script *s)
+{
+    static const struct {
+        handle_kind kind;
+        const char *name, *key;
+    } parts[] = {{HANDLE_FAULT, "fault", "faults"},
+                 {HANDLE_PROCESS, "process", "processes"},
+                 {HANDLE_LINK, "link", "links"}};
+    lua_State *L = s->L;
+    size_t budget = SOURCE_BUDGET;
+    const source text = {s->text.text, s->text.size, &budget};
+    for (size_t i = 0; i < G_N_ELEMENTS(parts) && s->out->unused_name == NULL; i++) {
+        const int line = s->first_lines[parts[i].kind];
+        if (line > 0 && lacks_key(s, parts[i].key) && !source_mentions(&text, "nil")) {
+            note_unused_part(L, g_strdup_printf("line %d makes a %s, but scenario { ... } has no "
+                                                "`%s`, or its value is nil",
+                                                line, parts[i].name, parts[i].key));
         }
     }
 }
@@ -702,6 +751,7 @@ int find_mistakes(lua_State *L)
     refuse_misread_operands(L);
     refuse_key_outside(&variables);
     find_unused_variable(script_of(L));
+    find_unused_part(script_of(L));
     find_missing_key(script_of(L));
     find_unseen_count(script_of(L));
     globals_find_changed(L);

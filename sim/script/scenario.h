@@ -87,6 +87,7 @@ typedef struct scenario {
     const char *unused_name; /* a variable that should be read, but is not; NULL: none */
     const char *unused_hint; /* if it is probably misspelt: "; did you mean ...?"; else NULL */
     int unused_line;         /* of this variable */
+    const char *unused_part; /* the words for a fault or the like that it lacks; NULL: none */
     const char *missing_key; /* a sentence about the first source_missing_key(); NULL: none */
     const char *counted_set; /* a set or a table by node that is used as a list; NULL: none */
     int counted_line;        /* of its first # or ipairs() */
@@ -110,7 +111,7 @@ typedef struct scenario {
     uint64_t seed;    /* of a run without --seed */
     bool has_settle;  /* the scenario gives `settle`; otherwise it is the default */
 
-    GPtrArray *data_files; /* char *: paths of the files that matrix() and the like have read */
+    GPtrArray *data_files; /* char *: paths of the files that matrix() or a program reads */
     GArray *sources;       /* source_file: the scenario, then each data file once */
     const char *const *place_names; /* of the places in world.network.matrix; NULL: no matrix */
     digest_value digest;            /* of the file and of its data files */

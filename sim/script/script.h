@@ -248,9 +248,10 @@ struct script {
     lua_State *L;
     scenario *out;
     catalogue *modules;
-    scenario_files *files; /* or NULL */
-    digest *inputs;        /* of all files; used until the file has run */
-    char *folder;          /* of the scenario's file */
+    scenario_files *files;         /* or NULL */
+    digest *inputs;                /* of all files; used until the file has run */
+    int first_lines[HANDLE_KINDS]; /* that have made a handle of this kind; 0: none */
+    char *folder;                  /* of the scenario's file */
     source text;
     size_t text_budget;     /* `text` points to it */
     size_t spelling_budget; /* the same for the search for misspelt global variables */

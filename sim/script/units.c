@@ -274,8 +274,9 @@ static const char *other_name(const char *found)
         {"minute", "min"},  {"minutes", "min"}, {"hour", "h"},      {"hours", "h"},
         {"usec", "us"},     {"\u00b5s", "us"},  {"\u03bcs", "us"},  {"nsec", "ns"},
         {"percent", "%"},   {"pct", "%"},       {"bps", "bit/s"},   {"b/s", "bit/s"},
-        {"kbps", "kbit/s"}, {"kb/s", "kbit/s"}, {"Mbps", "Mbit/s"}, {"Mb/s", "Mbit/s"},
-        {"Gbps", "Gbit/s"}, {"Gb/s", "Gbit/s"}, {"mbps", "Mbit/s"}, {"gbps", "Gbit/s"},
+        {"kbps", "kbit/s"}, {"kb/s", "kbit/s"}, {"Kb/s", "kbit/s"}, {"Mbps", "Mbit/s"},
+        {"Mb/s", "Mbit/s"}, {"Gbps", "Gbit/s"}, {"Gb/s", "Gbit/s"}, {"mbps", "Mbit/s"},
+        {"gbps", "Gbit/s"},
     };
     const char *other = found;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
