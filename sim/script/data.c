@@ -211,7 +211,8 @@ static void keep_word(lua_State *L, int index, const location *p, const char *na
         note_outside_file(L, path);
     }
     if (g_file_test(path, G_FILE_TEST_IS_REGULAR)) { /* so that no output replaces it */
-        g_ptr_array_add(script_of(L)->out->data_files, g_strdup(path));
+        const scenario *out = script_of(L)->out;
+        g_ptr_array_add(is_absolute ? out->absolute_files : out->data_files, g_strdup(path));
     }
 }
 

@@ -211,7 +211,7 @@ static void check_discarded(lua_State *L, const fact *f)
     }
     if (strcmp(f->name, "param") == 0) { /* it can be meant to give a sweep more cells */
         note_unused_part(L, g_strdup_printf("nothing uses the result of param() in line %d, so "
-                                            "--set and --grid change only labels",
+                                            "this call has no effect on the run",
                                             f->line));
     }
 }

@@ -111,8 +111,9 @@ typedef struct scenario {
     uint64_t seed;    /* of a run without --seed */
     bool has_settle;  /* the scenario gives `settle`; otherwise it is the default */
 
-    GPtrArray *data_files; /* char *: paths of the files that matrix() or a program reads */
-    GArray *sources;       /* source_file: the scenario, then each data file once */
+    GPtrArray *data_files;     /* char *: paths of the files that matrix() or a program reads */
+    GPtrArray *absolute_files; /* char *: further ones, which do not depend on its folder */
+    GArray *sources;           /* source_file: the scenario, then each data file once */
     const char *const *place_names; /* of the places in world.network.matrix; NULL: no matrix */
     digest_value digest;            /* of the file and of its data files */
     /* The scenario does not depend on the seed, and a run does not change it: the file used no

@@ -383,6 +383,7 @@ static scenario *scenario_new(const char *file)
     scenario *out = g_new0(scenario, 1);
     out->file = g_strdup(file);
     out->data_files = g_ptr_array_new_with_free_func(g_free);
+    out->absolute_files = g_ptr_array_new_with_free_func(g_free);
     out->sources = g_array_new(FALSE, FALSE, sizeof(source_file));
     out->params = g_array_new(FALSE, FALSE, sizeof(scenario_param));
     out->faults = g_array_new(FALSE, FALSE, sizeof(fault));
@@ -544,6 +545,7 @@ void scenario_free(scenario *s)
     }
     script_free(s->script);
     g_ptr_array_free(s->data_files, TRUE);
+    g_ptr_array_free(s->absolute_files, TRUE);
     g_array_free(s->sources, TRUE);
     g_array_free(s->params, TRUE);
     g_array_free(s->faults, TRUE);
@@ -582,9 +584,11 @@ char *scenario_text(const scenario *s)
 
 const char *scenario_input(const scenario *s, uint32_t index)
 {
-    const uint32_t first_module = 1 + s->data_files->len;
-    return index == 0                                   ? s->file
-           : index < first_module                       ? s->data_files->pdata[index - 1]
+    const uint32_t first_absolute = 1 + s->data_files->len;
+    const uint32_t first_module = first_absolute + s->absolute_files->len;
+    return index == 0               ? s->file
+           : index < first_absolute ? s->data_files->pdata[index - 1]
+           : index < first_module   ? s->absolute_files->pdata[index - first_absolute]
            : index - first_module < s->world.stack_size ? s->stack[index - first_module].file
                                                         : NULL;
 }
