@@ -225,10 +225,13 @@ void program_notice(program *p, const char *text)
     g_string_append_printf(p->remarks, "%sdasim: %s\n", is_inside_line ? "\n" : "", text);
 }
 
+#define EXCEPTION_OF_CPP "  what():  " /* before the message of an uncaught one */
+
 /* Node.js, Java and Rust write such lines after an error: the calls, a version, advice. */
 static bool follows_error(const char *line)
 {
-    return *line == '\0' || g_ascii_isspace(*line) || strcmp(line, "}") == 0 ||
+    const bool is_indented = g_ascii_isspace(*line) && !g_str_has_prefix(line, EXCEPTION_OF_CPP);
+    return *line == '\0' || is_indented || strcmp(line, "}") == 0 ||
            g_str_has_prefix(line, "Node.js v") || g_str_has_prefix(line, "Require stack:") ||
            g_str_has_prefix(line, "- /") || g_str_has_prefix(line, "note: ") ||
            g_str_has_prefix(line, "(Use `node ") || strcmp(line, "stack backtrace:") == 0 ||
@@ -262,6 +265,7 @@ static bool has_mark_of_error(const char *line)
     return g_str_has_prefix(line, "panic: ") || g_str_has_prefix(line, "FATAL ERROR: ") ||
            g_str_has_prefix(line, "Fatal Python error: ") ||
            g_str_has_prefix(line, "fatal error: ") ||
+           g_str_has_prefix(line, "Warning: Detected unsettled top-level await") ||
            (g_str_has_prefix(line, "SUMMARY: ") && strstr(line, "Sanitizer: "));
 }
 
@@ -361,7 +365,7 @@ static void append_last_remark(program *p, GString *reply)
         append_python_line(lines, error, reply);
         g_string_append_printf(reply, " ... %s", last);
     } else if (last) {
-        g_string_append_printf(reply, ": %s", last);
+        g_string_append_printf(reply, ": %s", last + strspn(last, " "));
         append_python_line(lines, error, reply);
     }
     g_strfreev(lines);

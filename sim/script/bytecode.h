@@ -37,6 +37,7 @@ typedef enum fact_kind {
     FACT_TESTS_ARITHMETIC, /* so is the result of an operator such as % or & */
     FACT_TESTS_SELECT,     /* tests the list from p:select() with a timeout, but never reads it */
     FACT_TESTS_TARGET,     /* tests the result of `name`, which is leader() or another role */
+    FACT_TESTS_DRAW,       /* the result of random(), random(6) or random(0, 1) is a condition */
     FACT_COUNTS_SET,       /* uses # or ipairs() for `name`, a local set or table by node */
     FACT_SENDS_TO_KEY,     /* the receiver in send() is the key `name` of a loop over `path` */
     FACT_REMOVES_AT,       /* `path`:remove(`outer_path`), or the same with table.remove() */

@@ -234,6 +234,24 @@ static bool is_useless_condition(origin call)
            flow_object_of_call(call, "error").in;
 }
 
+/* random(), or a call whose last argument is written as an integer. A list could give false. */
+static bool draws_number(origin call)
+{
+    const origin function = flow_member_called(call, "random");
+    if (function.in == NULL) {
+        return false;
+    }
+    const decoded made = origin_instruction(call);
+    const uint32_t without_arguments = 1u + (origin_instruction(function).operation == OP_SELF);
+    const uint32_t last = made.a + made.b - 1; /* B: 1 + the number of arguments; 0: not known */
+    if (made.b <= without_arguments) {
+        return made.b == without_arguments;
+    }
+    const origin argument = flow_origin(call.in, call.at, last);
+    return origin_instruction(argument).operation == OP_LOADI &&
+           is_written_out(call.in, call.at, last, argument);
+}
+
 /* Instruction n uses the register `value` as a condition. */
 static void read_test(const input *in, const body *b, size_t n, uint32_t value)
 {
@@ -244,6 +262,9 @@ static void read_test(const input *in, const body *b, size_t n, uint32_t value)
         flow_decides_alone(b, n)) {
         in->report(in->context,
                    &(fact){is_arithmetic ? FACT_TESTS_ARITHMETIC : FACT_TESTS_NUMBER, b->lines[n]});
+    }
+    if (draws_number(from) && is_written_out(b, n, value, from) && flow_decides_alone(b, n)) {
+        in->report(in->context, &(fact){FACT_TESTS_DRAW, b->lines[n]});
     }
     if (is_useless_condition(from) && is_written_out(b, n, value, from) &&
         flow_decides_alone(b, n)) {

@@ -260,6 +260,11 @@ static int make_empirical(lua_State *L)
     h->distribution = (distribution){DISTRIBUTION_EMPIRICAL, 0, 0, INT64_MIN, INT64_MAX, NULL};
     quantity unit;
     bool has_unit = given == 2 && read_unit(L, &unit);
+    if (has_unit && lua_istable(L, 1)) {
+        fail_at(L, line_of_caller(L),
+                "`unit` is only for a file; in a list, each value has its unit, as in empirical { "
+                "\"1ms\", \"5ms\" }");
+    }
     distribution_table *table = lua_type(L, 1) == LUA_TSTRING
                                     ? table_of_file(L, h, has_unit ? &unit : NULL)
                                     : table_of_list(L, h);

@@ -137,6 +137,9 @@ static const char *handle_words(lua_State *L, int index, char buffer[128])
         if (found && kind == HANDLE_QUANTITY) {
             return quantity_format(((const quantity_handle *)found)->quantity, buffer);
         }
+        if (found && kind == HANDLE_NTH && ((const nth_handle *)found)->times == UINT64_MAX) {
+            return "each()";
+        }
         if (found && kind == HANDLE_DESCRIPTOR) {
             return descriptor_words(script_of(L), found, buffer);
         }

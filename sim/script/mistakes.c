@@ -12,6 +12,7 @@
  *   if id % 2 then          so is the result of arithmetic
  *   if crashes then         so is a parameter, after local crashes = param("crashes", 0)
  *   if leader() then        so is a target
+ *   if p:random(2) then     so is a random number
  *   if a == 1 or 2 then     so is the 2
  *   if #queue == "2" then   a length is never a text; the result of test_and_set() is never true
  *   if p.node == "0" then   nor is a node; p:random(2) is never 0
@@ -195,6 +196,10 @@ static void check_discarded(lua_State *L, const fact *f)
     if (key_for_result(f->name)) {
         fail_at(L, f->line, "%s() alone does nothing; put it into scenario { %s }", f->name,
                 key_for_result(f->name));
+    }
+    if (topology_is_name(f->name) && !can_have_own_method(&script_of(L)->text, f->name)) {
+        fail_at(L, f->line, "%s() alone does nothing; put it into scenario { topology = ... }",
+                f->name);
     }
     if (action_is_name(f->name)) {
         fail_at(L, f->line,
@@ -604,6 +609,11 @@ static void on_fact(void *context, const fact *f)
         fail_at(L, f->line,
                 "random(n) is from 1 to n, so it is never 0; for one of n cases, write random(n) "
                 "== 1");
+    }
+    if (f->kind == FACT_TESTS_DRAW && !can_have_own_method(&script_of(L)->text, "random")) {
+        fail_at(L, f->line,
+                "random() returns a number, which is always true; for one of n cases, write "
+                "random(n) == 1");
     }
     if (f->kind == FACT_REMOVES_FOUND && !can_have_own_method(&script_of(L)->text, "find") &&
         !can_have_own_method(&script_of(L)->text, "remove")) {

@@ -271,19 +271,18 @@ static int make_param(lua_State *L)
     if (setting == NULL) {
         lua_pushvalue(L, 2);
     } else if (strlen(setting) > VALUE_MAX) {
-        fail_at(L, line_of_caller(L), "--set %s: the value has %zu bytes, but must have at most %d",
-                name, strlen(setting), VALUE_MAX);
+        fail_at(L, line_of_caller(L), "parameter %s has %zu bytes, but must have at most %d", name,
+                strlen(setting), VALUE_MAX);
     } else if (is_out_of_range(setting, wanted)) {
-        fail_at(L, line_of_caller(L), "--set %s=%s: the value is too large", name,
+        fail_at(L, line_of_caller(L), "parameter %s is %s, which is too large", name,
                 quote(setting, strlen(setting), found));
     } else if (wanted == KIND_QUANTITY &&
                quantity_parse(setting, &(quantity){0}, NULL) == UNITS_TOO_FINE) {
         fail_at(L, line_of_caller(L),
-                "--set %s=%s: the value is not a multiple of the smallest step: 1 ns, 1 ppb, 1 B "
-                "or 1 B/s",
-                name, quote(setting, strlen(setting), found));
+                "parameter %s is %s, but the smallest step is 1 ns, 1 ppb, 1 B or 1 B/s", name,
+                quote(setting, strlen(setting), found));
     } else if (!g_utf8_validate(setting, -1, NULL) || !push_setting(L, setting, wanted, d)) {
-        fail_at(L, line_of_caller(L), "--set %s=%s: the value must be %s%s", name,
+        fail_at(L, line_of_caller(L), "parameter %s is %s, but must be %s%s", name,
                 quote(setting, strlen(setting), found), expected_words(wanted, d),
                 other_default(L, setting, wanted));
     }
@@ -340,7 +339,7 @@ bool params_check(const script *s, GError **error)
         char *list = g_strjoinv(", ", (char **)(void *)names);
         const bool is_called = calls_param(&s->text, unknown);
         g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
-                    "%s: --set: unknown parameter %s; the scenario has %s%.300s%s", s->out->file,
+                    "%s: unknown parameter %s; the scenario has %s%.300s%s", s->out->file,
                     quote(unknown, strlen(unknown), found),
                     params->len ? ""
                     : is_called ? "no parameters"

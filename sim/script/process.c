@@ -222,15 +222,22 @@ static bool returns_function(const script *s, const process_handle *h, GError **
     return true;
 }
 
-/* Unlike the result of main() in C, that of a child is not its status. It is no error, because the
- * function can end with `return c:write(...)`. */
-static void note_returned_status(const script *s, process_handle *h)
+/* The result of a process is no status, as that of main() in C, and no verdict, as that of a
+ * property. It is no error, because the function can end with `return c:write(...)`. */
+static void note_ignored_result(const script *s, process_handle *h)
 {
     lua_State *L = h->thread.lua;
-    lua_Integer result = lua_gettop(L) == 1 && lua_isinteger(L, 1) ? lua_tointeger(L, 1) : 0;
-    if (result != 0 && h->number >= s->out->process_count) {
-        char *words = g_strdup_printf(
-            "%s returned a number, but its status is 0; only p:exit() sets a status", h->name);
+    const char *remark = NULL;
+    if (lua_gettop(L) != 1) {
+        return;
+    }
+    if (lua_isinteger(L, 1) && lua_tointeger(L, 1) != 0 && h->number >= s->out->process_count) {
+        remark = "a number, but its status is 0; only p:exit() sets a status";
+    } else if (lua_type(L, 1) == LUA_TSTRING || (lua_isboolean(L, 1) && !lua_toboolean(L, 1))) {
+        remark = "a text or false, but that is no violation; to check something, use assert()";
+    }
+    if (remark) {
+        char *words = g_strdup_printf("%s returned %s", h->name, remark);
         process_add_failure(h, (process_failure){.call = "return",
                                                  .is_mistake = true,
                                                  .words = words});
@@ -245,7 +252,7 @@ static sandbox_outcome go_on(script *s, process_handle *h, const answer *last, G
     uint64_t budget = last->at_once ? 0 : SANDBOX_CALLBACK_INSTRUCTIONS;
     sandbox_outcome outcome = sandbox_resume(s->box, &h->thread, budget, error);
     if (outcome == THREAD_ENDED) {
-        note_returned_status(s, h);
+        note_ignored_result(s, h);
     }
     const bool is_mistake =
         outcome == THREAD_ENDED && (returns_action(s, h, error) || returns_function(s, h, error));

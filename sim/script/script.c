@@ -215,14 +215,20 @@ static bool read_file(script *s, GError **error)
     return true;
 }
 
-/* The result of the file is on top of the stack. */
-static bool check_result(const script *s, GError **error)
+/* The first result of the file is on top of the stack. */
+static bool check_result(const script *s, bool has_second_result, GError **error)
 {
     const char *file = s->out->file;
-    if (handle_at(s->L, -1, HANDLE_SCENARIO)) {
+    const bool is_scenario = handle_at(s->L, -1, HANDLE_SCENARIO) != NULL;
+    if (is_scenario && !has_second_result) {
         return true;
     }
-    if (s->scenario_line > 0) {
+    if (is_scenario) {
+        g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
+                    "%s:%d: the file returns a second value after scenario { ... }, which does "
+                    "nothing; put it between the braces",
+                    file, s->scenario_line);
+    } else if (s->scenario_line > 0) {
         g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
                     "%s:%d: the file must return the scenario: write return scenario { ... }", file,
                     s->scenario_line);
@@ -274,8 +280,10 @@ static bool run_file(script *s, GError **error)
     bool ran = sandbox_load(s->box, s->out->file, s->text.text, s->text.size, &cause);
     if (ran) {
         lua_pushvalue(s->L, -1);
-        ran = sandbox_call(s->box, 0, 1, SANDBOX_LOAD_INSTRUCTIONS, &cause);
+        ran = sandbox_call(s->box, 0, 2, SANDBOX_LOAD_INSTRUCTIONS, &cause);
     }
+    const bool has_second_result = ran && !lua_isnil(s->L, -1);
+    lua_pop(s->L, ran);
     const bool has_ended = ran;
     s->text_budget = SOURCE_BUDGET; /* for the checks that follow */
     if (ran) {
@@ -308,7 +316,7 @@ static bool run_file(script *s, GError **error)
         g_error_free(cause);
         return false;
     }
-    bool fine = check_result(s, error) && params_check(s, error);
+    bool fine = check_result(s, has_second_result, error) && params_check(s, error);
     lua_settop(s->L, 0);
     return fine;
 }

@@ -393,6 +393,7 @@ extern const language_function param_functions[], network_functions[], matrix_fu
  * stack. */
 void distributions_open(lua_State *L);
 void topology_open(lua_State *L);
+bool topology_is_name(const char *function); /* "ring", "grid", ... */
 void stack_open(lua_State *L);
 /* Pushes the function that makes components of the algorithm: mutex.NAME. */
 void component_maker_push(lua_State *L, const dasim_algorithm *a);

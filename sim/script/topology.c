@@ -181,6 +181,15 @@ void topology_read(const reader *r, scenario *out)
     lua_pop(r->L, 1);
 }
 
+bool topology_is_name(const char *function)
+{
+    bool is = g_str_equal(function, "ring") || g_str_equal(function, "edges");
+    for (size_t i = 0; i < G_N_ELEMENTS(forms); i++) {
+        is |= g_str_equal(function, forms[i].name);
+    }
+    return is;
+}
+
 void topology_open(lua_State *L)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(forms); i++) {

@@ -37,15 +37,23 @@ int64_t take_integer(lua_State *L, int index, const location *p, int64_t min, in
     return value;
 }
 
-/* A number before a unit cannot have an exponent, as 1e-05 has. */
-static const char *number_for_unit(double value, char buffer[96])
+/* The value with this unit, rounded until dasim accepts it: it has no exponent, as 1e-05 has, and
+ * is a multiple of the smallest step. Returns NULL if only 0 would be accepted, or nothing. */
+static const char *with_unit(double value, const char *unit, char buffer[96])
 {
-    bool is_small = value >= 1e-9 && value < 1e-4;
-    int size = snprintf(buffer, 96, is_small ? "%.9f" : "%.14g", value);
-    while (is_small && buffer[size - 1] == '0') {
-        buffer[--size] = '\0';
+    for (int decimals = 9; decimals >= 0; decimals--) {
+        int size = snprintf(buffer, 96, "%.*f", decimals, value);
+        while (decimals > 0 && buffer[size - 1] == '0') {
+            size--;
+        }
+        size -= buffer[size - 1] == '.';
+        snprintf(buffer + size, 96 - (size_t)size, "%s", unit);
+        quantity q;
+        if (quantity_parse(buffer, &q, NULL) == UNITS_FINE) {
+            return q.value != 0 ? buffer : NULL;
+        }
     }
-    return buffer;
+    return NULL;
 }
 
 /* Reports why the value is no quantity of dimension `d`. `max`: the largest one that is allowed. */
@@ -69,11 +77,13 @@ static const char *number_for_unit(double value, char buffer[96])
         bool is_fraction = d == DIMENSION_RATIO && ((value > -1 && value < 1) || is_certain);
         bool is_in_bytes = d == DIMENSION_RATE && value >= 1000; /* the unit of the tables */
         bool is_in_seconds = d == DIMENSION_DURATION && value > -1 && value < 1;
-        fail_at(L, line, "%s is %s, but %s needs a unit; did you mean \"%s%s\"?", words, found,
-                kinds[d], number_for_unit(is_fraction ? value * 100 : value, hint),
-                is_in_bytes     ? "B/s"
-                : is_in_seconds ? "s"
-                                : usual[d]);
+        const char *likely = is_in_bytes ? "B/s" : is_in_seconds ? "s" : usual[d];
+        if (with_unit(is_fraction ? value * 100 : value, likely, hint)) {
+            fail_at(L, line, "%s is %s, but %s needs a unit; did you mean \"%s\"?", words, found,
+                    kinds[d], hint);
+        }
+        fail_at(L, line, "%s is %s, but %s needs a unit, for example \"1%s\"", words, found,
+                kinds[d], usual[d]);
     }
     if (error == UNITS_TOO_FINE) {
         fail_at(L, line, "%s is %s, but the smallest step is %s", words, found, steps[d]);

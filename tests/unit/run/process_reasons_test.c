@@ -106,6 +106,13 @@ Test (process_reasons, a_child_that_returns_a_number_is_reported) {
     outcome_clear(&o);
 }
 
+Test (process_reasons, a_process_that_returns_a_reason_is_reported) {
+    outcome o = perform(SCENARIO("run = channel.pipe {}", ON(0, "return 'lost update'")), 1, NULL);
+    const char *words = scenario_process_failure(o.scenario, 0, true, 0);
+    cr_expect(words && strstr(words, "p1 returned a text or false, but that is no violation"));
+    outcome_clear(&o);
+}
+
 Test (process_reasons, a_datagram_to_an_unbound_port_leaves_a_note) {
     expect_notes(SCENARIO("run = channel.socket {}",
                           ON(0, "p:send_to(p:socket('internet', 'datagram'), 0, 80, 'x')")),

@@ -38,25 +38,26 @@ static const struct {
     {"5 * ms", "0", "case.lua:2: userdata 0ns"},
     {"1 * percent", "5ppm", "case.lua:2: userdata 5ppm"},
     {"5", "7.0",
-     "case.lua:1: --set x=\"7.0\": the value must be an integer, like the default; a default such "
+     "case.lua:1: parameter x is \"7.0\", but must be an integer, like the default; a default such "
      "as 1.0 allows fractions"},
     {"5", "9223372036854775808",
-     "case.lua:1: --set x=\"9223372036854775808\": the value is too large"},
-    {"5", " 7", "case.lua:1: --set x=\" 7\": the value must be an integer"},
-    {"5", "0x10", "case.lua:1: --set x=\"0x10\": the value must be an integer"},
-    {"5", "-", "case.lua:1: --set x=\"-\": the value must be an integer"},
-    {"0.5", ".5", "case.lua:1: --set x=\".5\": the value must be a number"},
-    {"0.5", "5.", "case.lua:1: --set x=\"5.\": the value must be a number"},
-    {"0.5", "1e", "case.lua:1: --set x=\"1e\": the value must be a number"},
-    {"0.5", "nan", "case.lua:1: --set x=\"nan\": the value must be a number"},
-    {"true", "1", "case.lua:1: --set x=\"1\": the value must be true or false"},
-    {"\"5ms\"", "5", "case.lua:1: --set x=\"5\": the value must be a duration such as \"250ms\""},
-    {"\"5ms\"", "5%", "case.lua:1: --set x=\"5%\": the value must be a duration such as \"250ms\""},
+     "case.lua:1: parameter x is \"9223372036854775808\", which is too large"},
+    {"5", " 7", "case.lua:1: parameter x is \" 7\", but must be an integer"},
+    {"5", "0x10", "case.lua:1: parameter x is \"0x10\", but must be an integer"},
+    {"5", "-", "case.lua:1: parameter x is \"-\", but must be an integer"},
+    {"0.5", ".5", "case.lua:1: parameter x is \".5\", but must be a number"},
+    {"0.5", "5.", "case.lua:1: parameter x is \"5.\", but must be a number"},
+    {"0.5", "1e", "case.lua:1: parameter x is \"1e\", but must be a number"},
+    {"0.5", "nan", "case.lua:1: parameter x is \"nan\", but must be a number"},
+    {"true", "1", "case.lua:1: parameter x is \"1\", but must be true or false"},
+    {"\"5ms\"", "5", "case.lua:1: parameter x is \"5\", but must be a duration such as \"250ms\""},
+    {"\"5ms\"", "5%",
+     "case.lua:1: parameter x is \"5%\", but must be a duration such as \"250ms\""},
     {"5 * ms", "soon",
-     "case.lua:1: --set x=\"soon\": the value must be a duration such as \"250ms\""},
+     "case.lua:1: parameter x is \"soon\", but must be a duration such as \"250ms\""},
     {"\"1%\"", "1ms",
-     "case.lua:1: --set x=\"1ms\": the value must be a ratio such as \"1%\" or \"50ppm\""},
-    {"\"text\"", "\xFF", "case.lua:1: --set x=\"\xFF\": the value must be a string in UTF-8"},
+     "case.lua:1: parameter x is \"1ms\", but must be a ratio such as \"1%\" or \"50ppm\""},
+    {"\"text\"", "\xFF", "case.lua:1: parameter x is \"\xFF\", but must be a string in UTF-8"},
     {"{}", NULL,
      "case.lua:1: argument 2 of param() is a table, but must be the default: a number, true or "
      "false, a string, or a value with a unit"},
@@ -77,8 +78,7 @@ Test (params, a_setting_has_the_type_of_the_default) {
 Test (params, a_setting_must_be_text) {
     const scenario_setting one_setting = {"x", "\xFF"};
     cr_expect_null(load_with("return param(\"x\", \"text\")", &one_setting, 1));
-    cr_expect(g_str_has_suffix(load_message, "the value must be a string in UTF-8"), "%s",
-              load_message);
+    cr_expect(g_str_has_suffix(load_message, "but must be a string in UTF-8"), "%s", load_message);
     cr_expect(g_utf8_validate(load_message, -1, NULL));
 }
 
@@ -87,7 +87,7 @@ Test (params, a_setting_that_is_too_long_is_called_so) {
     const scenario_setting one_setting = {"x", text};
     cr_expect_null(load_with("return param(\"x\", \"text\")", &one_setting, 1));
     cr_expect_str_eq(load_message,
-                     "case.lua:1: --set x: the value has 1001 bytes, but must have at most 1000");
+                     "case.lua:1: parameter x has 1001 bytes, but must have at most 1000");
     g_free(text);
 }
 
@@ -147,13 +147,12 @@ Test (params, an_unknown_setting_is_an_error_with_a_suggestion) {
     const char *text = "return scenario { nodes = param(\"nodes\", 3), run = mutex.coordinator "
                        "{},\n  duration = param(\"think\", \"1s\") }";
     cr_expect_null(load_with(text, settings, 2));
-    cr_expect_str_eq(load_message, "case.lua: --set: unknown parameter \"thnk\"; the scenario has "
+    cr_expect_str_eq(load_message, "case.lua: unknown parameter \"thnk\"; the scenario has "
                                    "nodes, think; did you mean 'think'?");
     const char *none =
         "return scenario { nodes = 3, run = mutex.coordinator {}, duration = \"1s\" }";
     cr_expect_null(load_with(none, settings, 1));
-    cr_expect_str_eq(
-        load_message,
-        "case.lua: --set: unknown parameter \"nodes\"; the scenario has no parameters; "
-        "param(NAME, DEFAULT) makes one");
+    cr_expect_str_eq(load_message,
+                     "case.lua: unknown parameter \"nodes\"; the scenario has no parameters; "
+                     "param(NAME, DEFAULT) makes one");
 }
