@@ -177,6 +177,12 @@ uint64_t costs_completed(const costs *c)
     return c->from ? c->until->ended - c->from->ended : c->completed;
 }
 
+uint64_t costs_rounds(const costs *c)
+{
+    const uint64_t round = MAX(requests_per_round(c), 1);
+    return (c->completed + round / 2) / round;
+}
+
 bool costs_messages_are_estimate(const costs *c)
 {
     return c->from || (c->is_uncertain && c->completed > 0 && c->ended > c->completed);

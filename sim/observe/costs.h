@@ -129,6 +129,8 @@ uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent)
 /* Messages of all types. */
 uint64_t costs_messages(const costs *c, const message_count *sent);
 
+/* The completed requests for each client, rounded. An estimate can be wrong by one round. */
+uint64_t costs_rounds(const costs *c);
 /* Can these messages differ from those that the requests after the warm-up have needed? */
 bool costs_messages_are_estimate(const costs *c);
 /* Can the rate be for other requests than those after the warm-up? */

@@ -352,6 +352,12 @@ static void put_precision(page *p, const costs *c, const char *request)
         g_string_printf(words, "the %s rate is an estimate", request);
     }
     g_string_append(words, "; a longer run after `warm_up` makes the error smaller");
+    if (costs_rounds(c) < 10) {
+        g_string_append_printf(words,
+                               "; if clients request in rounds, the error can be a whole round, "
+                               "and this run has only about %" PRIu64,
+                               MAX(costs_rounds(c), 1));
+    }
     put_label(p, "precision");
     put_wrapped(p, words->str, LABEL_WIDTH + 2);
     g_string_append_c(p->text, '\n');
