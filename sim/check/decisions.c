@@ -535,6 +535,7 @@ typedef struct deciding {
     map by_index;      /* index -> its position in `instances` + 1 */
     GArray *decided;   /* bool, `nodes` for each instance */
     bool *up;          /* by node */
+    bool *has_acted;   /* by node: it has proposed or decided */
     moment_of_run first_request;
     pace pace;
     setbacks *setbacks;
@@ -549,6 +550,7 @@ static void *make_termination(const property *p, const world *w)
     operations_find(world_config_of(w), p, &self->reader);
     self->nodes = world_nodes(w);
     self->up = g_new0(bool, self->nodes);
+    self->has_acted = g_new0(bool, self->nodes);
     self->instances = g_array_new(FALSE, FALSE, sizeof(instance));
     map_init(&self->by_index, sizeof(uint64_t));
     self->decided = g_array_new(FALSE, TRUE, sizeof(bool));
@@ -589,6 +591,7 @@ static void record_termination(void *state, const world *w, const record *r)
     if (s.direction == DIRECTION_NONE) {
         return;
     }
+    self->has_acted[r->node] = true;
     if (self->shared) {
         record_shared(self, r);
     }
@@ -610,6 +613,17 @@ static void record_termination(void *state, const world *w, const record *r)
     } else if (since->record == 0) {
         *since = (moment_of_run){r->number, r->at};
     }
+}
+
+/* Most algorithms for consensus need the proposal of a node that stays up. An atomic commit that
+ * loses its only BEGIN is blocked, and lacks no request. */
+static bool lacks_proposal(const deciding *self)
+{
+    bool lacks = g_str_equal(self->reader.request->name, "PROPOSE");
+    for (uint32_t node = 0; node < self->nodes; node++) {
+        lacks &= !(self->up[node] && self->has_acted[node]);
+    }
+    return lacks;
 }
 
 /* Changes *result only if a live node has not decided in the instance at this position. */
@@ -639,10 +653,14 @@ static void judge_instance(const deciding *self, const world *w, guint position,
     }
     g_string_append_printf(text, " since the first %s at %s", self->reader.request->name,
                            duration_format(since.at).text);
+    if (lacks_proposal(self)) {
+        g_string_append(text, "; no live node has proposed");
+    }
     setbacks_begin_reason(self->setbacks, end);
     endless_wait wait = {first, NOBODY, since, since.record, .is_common = true, .sender = NOBODY};
     const moment_of_run hopeless = setbacks_find(self->setbacks, w, &wait, text);
     *result = finding_at_end(end, hopeless.record, hopeless.at, text);
+    result->lacks_request = lacks_proposal(self);
     pace_doubt(&self->pace, w, self->reader.component, since.at, end, result);
 }
 
@@ -711,6 +729,7 @@ static void destroy_termination(void *state)
     setbacks_free(self->setbacks);
     value_texts_clear(&self->index_texts);
     g_free(self->up);
+    g_free(self->has_acted);
     g_array_free(self->instances, TRUE);
     map_clear(&self->by_index);
     g_array_free(self->requested, TRUE);

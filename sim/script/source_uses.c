@@ -430,7 +430,10 @@ bool source_has_fixed_quorum(const source *s, unsigned nodes)
     bool has = false;
     for (size_t at = 0; !has && next_token(s, at, &t); at = t.at + t.size) {
         const bool is_compared = is_comparison(s, &before[0]);
-        const bool is_limit = (is_compared && !token_is(s, &before[0], "==")) ||
+        const bool is_equality =
+            is_compared && (token_is(s, &before[0], "==") ||
+                            (token_is(s, &before[0], "=") && s->text[before[0].at - 1] == '~'));
+        const bool is_limit = (is_compared && !is_equality) ||
                               (token_is(s, &before[0], "-") && token_is(s, &before[1], "nodes") &&
                                before[1].at > 0 && s->text[before[1].at - 1] == '.');
         const bool is_operand =
