@@ -459,14 +459,16 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     } else if (since.record == wait.since.record) {
         g_string_append_printf(reason, "; this has not changed since %s",
                                duration_format(since.at).text);
-        append_missing_call(reason, self, w, wrong, since.record);
+        if (end.settled) { /* otherwise the call can still be planned */
+            append_missing_call(reason, self, w, wrong, since.record);
+        }
     }
     append_old_message(reason, self, w, wrong, highest);
     if (end.settled && !end.is_short && still_spreads(self, w, end)) {
         g_string_append(reason, "; more and more nodes find the leader, so set a longer `settle`");
         end.is_short = true;
     }
-    if (end.settled && !end.is_short && awaits_slow_message(self, w)) {
+    if (end.settled && !end.is_short && end.has_events && awaits_slow_message(self, w)) {
         g_string_append(reason, "; a message is still in flight, so set a longer `settle`");
         end.is_short = true;
     }

@@ -94,18 +94,34 @@ static char *missing_service(const cost_method *m, const dasim_algorithm *a)
     return NULL;
 }
 
+/* Does the metric differ from this one of a message only in the name of the message? */
+static bool counts_other_message(const cost_method *m, const dasim_algorithm *a, const char *metric)
+{
+    const size_t size = strspn(metric, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
+    return algorithm_provides(a, m->service) && m->metric[0] == '*' && size > 0 &&
+           strcmp(metric + size, m->metric + 1) == 0;
+}
+
 /* Why there is no method for a metric. */
 static char *unknown_metric(const dasim_algorithm *a, const char *metric)
 {
+    bool lacks_message = false;
     GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
     for (size_t i = 0; i < G_N_ELEMENTS(all_methods); i++) {
         for (const cost_method *m = all_methods[i]; m->metric; m++) {
             add_names(m, a, names);
+            lacks_message |= counts_other_message(m, a, metric);
         }
     }
     const char *nearest = nearest_name(metric, (const char *const *)names->pdata, names->len);
     GString *words = g_string_new(NULL);
-    if (nearest) {
+    if (lacks_message) {
+        g_string_append_printf(words, "the algorithm has no message %.*s",
+                               (int)strcspn(metric, " "), metric);
+        for (const dasim_message *m = a->messages; m && m->name; m++) {
+            g_string_append_printf(words, "%s%s", m == a->messages ? "; it has " : ", ", m->name);
+        }
+    } else if (nearest) {
         g_string_append_printf(words, "unknown metric; did you mean '%s'?", nearest);
     } else {
         g_string_append(words, "dasim cannot measure this");

@@ -293,7 +293,7 @@ static void ask(world *w, void *context)
 bool steps_accept(world *w, uint32_t node, uint32_t from, const sent_message *m)
 {
     offer o = {event_of(node, from, m), m->body, true};
-    return !w->is_selective || !modules_run(w, ask, &o) || o.is_accepted;
+    return !w->is_selective || !modules_run(w, ask, &o) || w->g.failed || o.is_accepted;
 }
 
 /* ------------------------------------------------------------------------------------ timers */

@@ -55,7 +55,8 @@ bool steps_receive(world *w, uint32_t node, uint32_t from, const sent_message *m
                    message_taker take, void *context);
 bool steps_request(world *w, uint32_t node, uint32_t component, uint32_t op, const void *arg,
                    size_t size, message_taker take, void *context);
-/* Returns false if the algorithm does not accept the message yet: then there is no such step. */
+/* Returns false if the algorithm does not accept the message yet: then there is no such step.
+ * After a failure in `accepts`, it returns true, so that the step of this message reports it. */
 bool steps_accept(world *w, uint32_t node, uint32_t from, const sent_message *m);
 /* `timer`: 0 to steps_timers() - 1, those of all components, bottom first. */
 bool steps_expire(world *w, uint32_t node, uint32_t timer, message_taker take, void *context);

@@ -190,8 +190,7 @@ typedef struct earlier_senders {
 static bool overtakes(const world *w, earlier_senders *earlier, uint32_t slot)
 {
     const event *e = event_at(w, slot);
-    if (!is_message(e) || !((w->stack[e->component].algorithm->assumes & DASIM_FIFO) ||
-                            world_quality(w, e->peer, e->node)->fifo)) {
+    if (!is_message(e) || !world_quality(w, e->peer, e->node)->fifo) {
         return false;
     }
     if (map_find(&earlier->senders, e->peer)) {
