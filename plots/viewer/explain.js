@@ -327,7 +327,7 @@ function whatHappened(run, violation) {
     } else if (property === 'one_leader_per_term') {
         const named = nodesNamed(run, violation.reason), leaders = leadersAt(run, index).filter(({ node }) => named.includes(node)); /* others can have other terms */
         if (leaders.length > 1) {
-            return { ...of(`${clientsInWords(run, leaders)} are both leaders at the same time`, leaders), leaders };
+            return { ...of(`${capitalised(nodesInWords(run, leaders.map(({ node }) => node)))} are both leaders at the same time`, leaders), leaders };
         }
     } else if (property === 'no_deadlock') {
         const edges = deadlockAt(run, index), spans = [...new Set(edges.map(({ client }) => client))].map((client) => ({ ...client, since: index }));
@@ -380,11 +380,13 @@ function explain(run, violation, index = violation.index) {
 }
 
 /* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named.
- * For an alternative, see ORDER_RULES. */
+ * For an alternative, see ORDER_RULES. If there are too many, those of a kind that is already named are left out first. */
 function otherCauses(reasons, best) {
     const alternative = best === reasons[0] ? reasons.filter(({ isAlternative }) => isAlternative) : [];
     const clock = reasons.find(({ kind }) => kind === 'clock'), all = reasons.filter((reason) => reason.kind === 'pause' || reason === clock);
-    return [...new Set([...alternative, ...(all[0] === best ? all.slice(1) : [])])].slice(0, CAUSES_MAX - 1).map(({ text }) => text);
+    const others = [...new Set([...alternative, ...(all[0] === best ? all.slice(1) : [])])];
+    const kept = [...new Set([...firstOfEachKind(others).filter(({ kind }) => kind !== best.kind), ...others])].slice(0, CAUSES_MAX - 1);
+    return others.filter((reason) => kept.includes(reason)).map(({ text }) => text);
 }
 
 /* The simulator names crashes, pauses, faults of the network and messages that have not arrived. */

@@ -97,10 +97,16 @@ function labelOfChild(run, node, process, index) {
 const nameOfChild = (run, node, process, index) =>
     distinctName(run, node, process, labelOfChild(run, node, process, index));
 
-/* The name of the process that is the client of a lock. NULL: it is the only one of its node, and the scenario gives it no name. */
+/* No record says whether the only process of a node has made a request, or a workload or a fault. So the text of the scenario must. */
+function hasOnlyProcesses(run) {
+    const text = run.about.files?.[0]?.text;
+    return text !== undefined && !/\b(workload|request)\b/.test(text.replace(/--.*/g, ''));
+}
+
+/* The name of the process that is the client of a lock. NULL: it has no name in the scenario, or the client need not be a process. */
 function nameOfClient(run, { node, client, since }, nameOf = processInSentence) {
     const isNamed = client >= 0 ||
-        (givenNames(run, node).length === 1 && namesOnNode(run, node).length === 1);
+        (givenNames(run, node).length === 1 && namesOnNode(run, node).length === 1 && hasOnlyProcesses(run));
     return isNamed ? nameOf(run, node, Math.max(client, 0), since) : null;
 }
 

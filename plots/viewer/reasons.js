@@ -750,16 +750,25 @@ function withLossBeforeOldDelays(run, scene, reasons) {
     return first ? [...ahead.filter((reason) => !isOld(reason)), { ...first, isAlternative: true }, ...old, ...reasons.slice(place + 1)] : reasons;
 }
 
-/* Many algorithms are made for partitions and copies, so a pause, a clock or the loss of stable storage stands beside one. A slow node
- * stands beside a wrong suspicion. The first such reason gets `isAlternative`. */
+/* Many algorithms are made for partitions and copies, so a pause, a clock or the loss of stable storage stands beside one, and a delayed
+ * message beside a copy. A slow node stands beside a wrong suspicion. The first reason of each such kind gets `isAlternative`. */
 function withFaultBeside(run, scene, reasons) {
-    const [best] = reasons, breaksMore = ({ kind, fault, weight }) =>
-        (kind === 'crash' ? !fault.lasts && lossOfStorage(run, fault) === 2 : ['pause', 'clock'].includes(kind) && weight >= WEIGHTS.crash);
-    const other = !best || best.weight >= WEIGHTS.named || scene.isLasting ? undefined
-        : ['partition', 'cut', 'twice'].includes(best.kind) ? reasons.find(breaksMore)
-            : best.kind === 'suspicion' ? reasons.find(({ kind, m }) => kind === 'late' && slowReceiver(run, m) >= 0) : undefined;
-    return reasons.map((reason) => (reason === other ? { ...reason, isAlternative: true } : reason));
+    const [best] = reasons;
+    if (!best || best.weight >= WEIGHTS.named || scene.isLasting) {
+        return reasons;
+    }
+    const standsBeside = ({ kind, fault, weight, m, latency }) => {
+        if (kind === 'late') {
+            return best.kind === 'suspicion' ? slowReceiver(run, m) >= 0 : best.kind === 'twice' && weight >= WEIGHTS.crash && isDelayed(run, m, latency);
+        }
+        return ['partition', 'cut', 'twice'].includes(best.kind) &&
+            (kind === 'crash' ? !fault.lasts && lossOfStorage(run, fault) === 2 : ['pause', 'clock'].includes(kind) && weight >= WEIGHTS.crash);
+    };
+    const others = firstOfEachKind(reasons.filter(standsBeside));
+    return reasons.map((reason) => (others.includes(reason) ? { ...reason, isAlternative: true } : reason));
 }
+
+const firstOfEachKind = (reasons) => reasons.filter(({ kind }, i) => reasons.findIndex((other) => other.kind === kind) === i);
 
 /* The run has probably survived an old reason. So a fault or a loss from just before the violation gets `isAlternative`.
  * So does a cut or partition that follows a crash and still lasts. */

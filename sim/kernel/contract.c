@@ -845,6 +845,7 @@ static void api_note(dasim_node *self, const char *format, ...)
     va_start(arguments, format);
     int size = format_note(self, "dasim_note", text, format, arguments);
     va_end(arguments);
+    note_avoid_disk(text, size > 0 ? (size_t)size : 0);
     emit_note(h, text, mark_cut(text, sizeof text, size), REASON_NONE);
 }
 

@@ -254,6 +254,7 @@ void foreign_end_line(world *w)
     foreign_window *f = FOREIGN_WINDOW;
     const handler *h = &w->handler;
     if (f->line_size > 0 && !h->crashes && h->function != ACCEPTS) {
+        note_avoid_disk(f->line, f->line_size);
         emit(w, RECORD_NOTE, h->component, h->node, NOBODY, NOBODY, w->cause, f->line,
              (uint32_t)f->line_size, REASON_NONE);
     }

@@ -1,7 +1,7 @@
-/* Names of kinds and reasons. */
+/* Names of kinds and reasons, and the texts of notes that are faults. */
 #include "kernel/record.h"
 
-#include <stddef.h>
+#include <string.h>
 
 static const char *const kind_names[] = {
     [RECORD_BOOT] = "BOOT",       [RECORD_CRASH] = "CRASH",
@@ -36,4 +36,22 @@ int64_t record_waited(const record *note)
         time = text[i] >= '0' && text[i] <= '9' ? time * 10 + (uint64_t)(text[i] - '0') : time;
     }
     return time <= (uint64_t)note->at ? (int64_t)time : 0; /* a trace can contain any text */
+}
+
+bool note_imitates_kill(const char *text)
+{
+    static const char words[] = ": killed by SIG";
+    const char *end = strrchr(text, ':');
+    if (end == NULL || strncmp(end, words, strlen(words)) != 0) {
+        return false;
+    }
+    end += strlen(words);
+    return end[strspn(end, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")] == '\0';
+}
+
+void note_avoid_disk(char *text, size_t size)
+{
+    if (size >= strlen(DISK_NOTE) && memcmp(text, DISK_NOTE, strlen(DISK_NOTE)) == 0) {
+        text[0] = 'T';
+    }
 }

@@ -8,6 +8,7 @@
 #ifndef DASIM_KERNEL_RECORD_H
 #define DASIM_KERNEL_RECORD_H
 
+#include <stddef.h>
 #include <stdint.h>
 
 #define NOBODY UINT32_MAX /* no node; the same as DASIM_NO_NODE */
@@ -201,6 +202,12 @@ typedef struct record {
 #define SYNC_FAILS "the disk has not stored the state: a sync fails" /* the text of a NOTE */
 #define KILL_NOTE ": killed by SIGKILL" /* the same, after the name of the process */
 #define NO_VICTIM_NOTE "kill(\""        /* begins the note that no process has the name of a kill */
+
+/* Only their texts show that these notes are faults, so a note of a user must differ from them. It
+ * gets a full stop if it ends with ": killed by SIG...". If it begins with DISK_NOTE, it gets a
+ * capital letter. */
+bool note_imitates_kill(const char *text);
+void note_avoid_disk(char *text, size_t size);
 
 /* How long the request after a note with REASON_WAITED has waited at its node. The digits of the
  * text are this time in ns. */

@@ -460,6 +460,9 @@ static int ask_note(lua_State *L)
     size_t size = s->note->len - head, kept = whole_characters(s->note->str + head, size, NOTE_MAX);
     g_string_truncate(s->note, head + kept);
     g_string_append(s->note, kept < size ? "..." : "");
+    if (note_imitates_kill(s->note->str)) {
+        g_string_append_c(s->note, '.');
+    }
     operation o = {OPERATION_NOTE, .timeout = -1, .text = s->note->str, .size = s->note->len};
     return stop(L, "p:note", o);
 }
