@@ -44,7 +44,7 @@ bool wait_has_alarm(const world *w, core *c);
 void wait_put(world *w, core *c, uint32_t slot); /* adds a message that must wait */
 /* The node has refused all messages up to this slot. SLAB_NONE: it is asked about all again. */
 void wait_set_refused(world *w, const core *c, uint32_t slot);
-/* The same with SLAB_NONE for all nodes: a link may no longer keep the order. */
+/* The same with SLAB_NONE for all nodes, which are woken: a link may no longer keep the order. */
 void wait_forget_refused(world *w);
 /* Removes the first event that can be handled and returns its slot. SLAB_NONE: there is none, or
  * its service time begins only now. */

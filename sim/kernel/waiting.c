@@ -58,6 +58,7 @@ void wait_forget_refused(world *w)
 {
     for (uint32_t node = 0; w->is_selective && node < w->config.nodes; node++) {
         wait_set_refused(w, core_of(w, node), SLAB_NONE);
+        node_wake(w, node, core_of(w, node));
     }
 }
 
@@ -185,12 +186,26 @@ typedef struct earlier_senders {
     map senders;     /* of the messages before it */
 } earlier_senders;
 
+/* With routing, all links of the route must do so. */
+static bool keeps_order(const world *w, uint32_t from, uint32_t to)
+{
+    for (uint32_t next; (next = hop_after(w, from, to)) != NOBODY; from = next) {
+        if (!world_quality(w, from, next)->fifo) {
+            return false;
+        }
+        if (next == to) {
+            break;
+        }
+    }
+    return true;
+}
+
 /* Would this message overtake an earlier one on a link that keeps the order? The calls of one
  * search must follow the order of the list. */
 static bool overtakes(const world *w, earlier_senders *earlier, uint32_t slot)
 {
     const event *e = event_at(w, slot);
-    if (!is_message(e) || !world_quality(w, e->peer, e->node)->fifo) {
+    if (!is_message(e) || !keeps_order(w, e->peer, e->node)) {
         return false;
     }
     if (map_find(&earlier->senders, e->peer)) {
@@ -270,7 +285,9 @@ bool world_refuses(const world *w, record *message)
 {
     for (uint32_t node = 0; w->is_selective && node < w->node_count; node++) {
         const core *c = core_of(w, node);
-        bool continues = !(c->flags & CORE_PAUSED) && !c->wake_pending;
+        /* A node is woken after each handler, also after the last one of the run. */
+        const bool is_busy = c->wake_pending && (c->flags & CORE_SLOW);
+        const bool continues = !(c->flags & CORE_PAUSED) && !is_busy;
         if (continues && c->wait_head != SLAB_NONE) {
             const event *e = event_at(w, c->wait_head);
             *message = event_send_record(e);

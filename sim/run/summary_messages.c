@@ -62,8 +62,8 @@ static void put_refused(page *p, const run_result *r)
         const char *name = world_config_of(r->world)->stack[m.component].algorithm->name;
         char *words =
             g_strdup_printf("the %s from node %" PRIu32 " (record %" PRIu64 ") has arrived at node "
-                            "%" PRIu32 ", but `accepts` of %s still returns false or nothing "
-                            "for it, instead of true",
+                            "%" PRIu32 ", but `accepts` of %s has only returned false or nothing "
+                            "for it, never true",
                             record_type_name(r->world, &m), m.node, m.number, m.peer, name);
         put_remark(p, "not_accepted", "not accepted", words);
     }

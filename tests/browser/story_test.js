@@ -55,7 +55,7 @@ const CAUSES = {
     no_link: /^Node 1 sends a message to node 0, but the topology has no link between them\./,
     clock_and_crash: /never get it\. Before that, node 0, the coordinator, crashed at 20\.0 ms\.$/,
     crash_elsewhere: /^Node 2 reads 0\. Before that, node 0 crashed at 30\.0 ms and recovered at 35\.0 ms without its state\.$/,
-    copy_and_delay: /at the same time\. Before that, REPLY .* from node 2 reached node 1 twice, the second time at 10\.0 ms\.$/,
+    copy_and_delay: /at the same time\. Before that, REPLY .* from node 2 reached node 1 twice, the second time at 10\.0 ms\. Another possible cause: REQUEST .* was delayed by 8\.00 ms/,
     copy_and_loss: /^Node 2 waits for the resource and never gets it\. Node 1 was granted .* without a request, .* Before that, REQUEST .* from node 2 .* was lost at 20\.0 ms\.$/,
     cut_off: /^All nodes wait for the resource and never get it\. Before that, all links from node 1 were cut at 6\.00 ms\.$/,
     down_bystander: /^The access of node 2 to the memory never ends\. /,
@@ -185,7 +185,7 @@ function recoveryExplainsItsViolation() {
 function copyHidesNoRecovery() {
     const run = runOf('../tests/browser/causes/copy_and_recovery');
     const [first, second] = ['mutual_exclusion', 'fencing_safe'].map((name) => viewer.explanationInWords(viewer.explain(run, run.violations.find(({ property }) => property === name))));
-    claim(/twice, .* Another possible cause: node 0, the coordinator, crashed at 15\.0 ms and recovered/.test(second), 'a duplicate does not hide a recovery', second);
+    claim(/twice, .* Other possible causes: node 0, the coordinator, crashed at 15\.0 ms and recovered/.test(second), 'a duplicate does not hide a recovery', second);
     claim(!first.includes('crashed'), 'a recovery outside the causal past is not named', first);
 }
 

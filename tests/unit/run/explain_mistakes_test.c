@@ -17,7 +17,42 @@ Test (explain_mistakes, a_function_of_accepts_that_fails_has_not_returned_false)
         "accepts = { M = function(me) assert(me.id == 0) return true end }, "
         "on_message = { M = function() end } } {}, "
         "processes = { process(1, function(p) p:await('GOT') end) } }",
-        "still returns false", false);
+        "has only returned false", false);
+}
+
+#define GATED_LINE(keys)                                                                           \
+    "return scenario { nodes = 3, duration = '1s', run = algorithm { name = 'a', "                 \
+    "messages = { M = { v = 0 } }, accepts = { M = function(me, m) return m.v > 1 end }, "         \
+    "on_boot = function(me) if me.id == 0 then me:send(2, 'M', { v = 1 }) "                        \
+    "me:send(2, 'M', { v = 2 }) end end, "                                                         \
+    "on_message = { M = function(me) me:check(false, 'passed') end } } {}, " keys " }"
+
+Test (explain_mistakes, a_message_waits_behind_a_refused_one_if_its_whole_route_is_fifo) {
+    expect_words(GATED_LINE("topology = line(), routing = 'shortest', links = { "
+                            "link(0, 1, { fifo = true }), link(1, 2, { fifo = true }) }"),
+                 "passed", false);
+    expect_words(GATED_LINE("topology = line(), routing = 'shortest', links = { fifo = true, "
+                            "link(1, 2, { fifo = false }) }"),
+                 "passed", true);
+}
+
+Test (explain_mistakes, a_message_stops_waiting_when_its_link_is_no_longer_fifo) {
+    expect_words(GATED_LINE("links = { fifo = true }, "
+                            "faults = { at('50ms', set_links({ fifo = false })) }"),
+                 "at 50.0 ms", true);
+}
+
+Test (explain_mistakes, a_refused_message_is_named_if_the_run_ends_with_a_final_read) {
+    expect_words("return scenario { nodes = 2, workload = request_clients { requests = 2 }, "
+                 "run = algorithm { name = 'c', provides = 'counter', promises = { 'exact_sum' }, "
+                 "requests = { ADD = { value = 0 }, READ = {} }, messages = { U = {} }, "
+                 "indications = { ADD_OK = {}, READ_OK = { value = 0 } }, "
+                 "answers = { ADD = 'ADD_OK', READ = 'READ_OK' }, on_request = { "
+                 "ADD = function(me) me:broadcast('U') me:indicate('ADD_OK') end, "
+                 "READ = function(me) me:indicate('READ_OK', { value = 0 }) end }, "
+                 "accepts = { U = function() return false end }, "
+                 "on_message = { U = function() end } } {} }",
+                 "not accepted", true);
 }
 
 /* A timer sends long messages from node 0 to node 1. With little memory, few are a flood. */
