@@ -77,6 +77,7 @@ struct program {
     bool has_ended;
     bool runs_on; /* it has neither ended nor waited after the end of its input */
     int status;   /* of waitpid() */
+    char *folder; /* in which it has started, as an absolute path; NULL: not known */
     char *ending; /* how it has ended, in words; NULL: not yet */
 };
 

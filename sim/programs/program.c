@@ -184,6 +184,9 @@ program *program_start(const char *folder, const char *command, uint64_t seed, i
     } else {
         p = start(words, path, seed, now, reply);
     }
+    if (p) {
+        p->folder = getcwd(NULL, 0);
+    }
     if (here >= 0 && fchdir(here) == 0) { /* the next folder is relative, too */
         close(here);
     }
@@ -365,7 +368,8 @@ static void append_last_remark(program *p, GString *reply)
         append_python_line(lines, error, reply);
         g_string_append_printf(reply, " ... %s", last);
     } else if (last) {
-        g_string_append_printf(reply, ": %s", last + strspn(last, " "));
+        const bool is_of_cpp = g_str_has_prefix(last, EXCEPTION_OF_CPP);
+        g_string_append_printf(reply, ": %s", is_of_cpp ? last + strlen(EXCEPTION_OF_CPP) : last);
         append_python_line(lines, error, reply);
     }
     g_strfreev(lines);
@@ -503,6 +507,30 @@ static gsize reply_size(const program *p)
     return size;
 }
 
+/* Runtimes write the ID of their process and the absolute names of files to the standard error.
+ * That would change the digest from run to run, or from folder to folder. */
+static void remove_machine_from_remarks(program *p)
+{
+    char of_node[32], of_sanitizer[32];
+    g_snprintf(of_node, sizeof of_node, "(node:%d)", (int)p->process);
+    g_snprintf(of_sanitizer, sizeof of_sanitizer, "==%d==", (int)p->process);
+    g_string_replace(p->remarks, of_node, "(node)", 0);
+    g_string_replace(p->remarks, of_sanitizer, "====", 0);
+    if (p->folder == NULL) {
+        return;
+    }
+    const size_t size = strlen(p->folder);
+    char *to = p->remarks->str, before = ' ';
+    for (const char *from = to; *from; before = *to++ = *from++) {
+        const bool is_in_name = g_ascii_isalnum(before) || strchr("._-", before);
+        if (!is_in_name && strncmp(from, p->folder, size) == 0 && from[size] == '/' &&
+            from[size + 1]) {
+            from += size + 1;
+        }
+    }
+    g_string_truncate(p->remarks, (gsize)(to - p->remarks->str));
+}
+
 /* The first lines of the standard error can show where an endless loop has begun. */
 static void report_flood(program *p, GString *reply)
 {
@@ -530,6 +558,9 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
     if (!program_collect(p) || reply_size(p) > OUTPUT_MAX - KEPT_MAX) { /* room for a failure */
         report_flood(p, reply);
         return false;
+    }
+    if (p->remarks->len > 0) {
+        remove_machine_from_remarks(p);
     }
     const char *failure = find_failure(p, end, wake);
     take_lines(p, reply); /* the last lines of a program count, so they stand before the reason */
@@ -602,6 +633,7 @@ void program_end(program *p)
         g_string_free(p->remarks, TRUE);
         g_string_free(p->last_remarks, TRUE);
         g_free(p->ending);
+        free(p->folder);
         g_free(p);
     }
 }

@@ -279,6 +279,7 @@ static void put_programs(page *p, const scenario *s, const run_result *r)
         put_about_program(p, "standard_error", g_strdup(words));
     }
     if (r->world && r->exit_status != 0) {
+        put_about_program(p, "missing_answer", external_missing_source(s, r->world));
         put_about_program(p, IGNORED_REMARK, external_ignored_answer(s, r->world));
     }
     if (r->world && r->status != RUN_CRASH && (r->exit_status != 0 || r->explanation)) {

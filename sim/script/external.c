@@ -344,14 +344,25 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
 }
 
 /* "n3" is node 3, and "c3" is its client. */
-static bool read_place(dasim_node *self, const char *line, bool *is_client, uint32_t *node)
+static bool read_place(dasim_node *self, const char *line, const char *key, bool *is_client,
+                       uint32_t *node)
 {
     char place[16], exact[16];
-    bool good = json_string(json_member(line, "dest"), place, sizeof place) &&
+    bool good = json_string(json_member(line, key), place, sizeof place) &&
                 sscanf(place, "%*c%9" SCNu32, node) == 1 && *node < self->nodes;
     *is_client = good && place[0] == 'c';
     snprintf(exact, sizeof exact, "%c%" PRIu32, *is_client ? 'c' : 'n', good ? *node : 0);
     return good && strcmp(place, exact) == 0;
+}
+
+/* Only the receiver reads `src`, so a wrong one would seem to be its mistake. It is no error: a
+ * program can name the sender in the body. */
+static void check_source(dasim_node *self, const char *line)
+{
+    external_state *my = self->state;
+    bool is_client;
+    uint32_t node;
+    my->lacks_source |= !read_place(self, line, "src", &is_client, &node);
 }
 
 static void carry_out(dasim_node *self, const char *line)
@@ -375,7 +386,7 @@ static void carry_out(dasim_node *self, const char *line)
         complain_about_part(self, self->id, "a message without an object under the key `body`",
                             line, "body", NULL);
     }
-    if (!read_place(self, line, &is_client, &node)) {
+    if (!read_place(self, line, "dest", &is_client, &node)) {
         char what[112];
         snprintf(what, sizeof what,
                  "a message without a known dest (\"n0\" to \"n%" PRIu32
@@ -385,6 +396,9 @@ static void carry_out(dasim_node *self, const char *line)
     }
     if (strlen(line) >= LINE_MAX_SIZE) {
         complain_about(self, self->id, "a message of more than 16 KiB", line);
+    }
+    if (!is_client) {
+        check_source(self, line);
     }
     if (is_client && node == self->id) {
         dasim_note(self, "%s", line);
@@ -720,7 +734,7 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
     bool is_client;
     if (message->type == MESSAGE_SERVICE) {
         on_service_answer(self, message->body);
-    } else if (read_place(self, line, &is_client, &node) && is_client) {
+    } else if (read_place(self, line, "dest", &is_client, &node) && is_client) {
         answer_client(self, message->from, json_member(line, "body"));
     } else {
         let_work(self, EXTERNAL_TELL, message->from, line);

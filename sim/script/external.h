@@ -68,6 +68,8 @@ bool external_is_used(const scenario *s);
 
 /* Has a program written to its standard error since its node has started? */
 bool external_has_remarks(const scenario *s, const world *w);
+/* Names a node whose message had no valid `src`; NULL: there is none. The caller frees it. */
+char *external_missing_source(const scenario *s, const world *w);
 
 /* These return words, to be freed, or NULL: about the first warning that dasim has added to the
  * standard error of a program, or else its first and last error with a stack trace; about

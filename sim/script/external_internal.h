@@ -35,7 +35,8 @@ typedef struct external_state {
     int64_t last;                 /* when the program got its last line */
     uint32_t at_once;             /* lines at this time, since the last request of the client */
     uint32_t requests_at_once;    /* of the client, at this time */
-    uint32_t written;             /* the program has written a line */
+    uint16_t written;             /* the program has written a line */
+    uint16_t lacks_source;        /* a message to a node had no valid `src` */
     uint16_t remark_kind;         /* the most important one that it has written */
     uint16_t may_need_files;      /* one of its errors can come from an attempt to change a file */
     uint32_t is_ready;            /* it has answered init; until then, requests wait */

@@ -45,6 +45,18 @@ static void append_other_errors(const world *w, uint32_t first, GString *text)
     }
 }
 
+char *external_missing_source(const scenario *s, const world *w)
+{
+    for (uint32_t sender = 0; external_is_used(s) && sender < world_nodes(w); sender++) {
+        if (external_state_of(w, sender)->lacks_source) {
+            return g_strdup_printf("the program of node %" PRIu32 " has sent a message without a "
+                                   "`src` such as \"n%" PRIu32 "\", so its receiver cannot answer",
+                                   sender, sender);
+        }
+    }
+    return NULL;
+}
+
 char *external_warning(const scenario *s, const world *w)
 {
     uint32_t node = 0;

@@ -108,8 +108,8 @@ static bool agrees(store *s, const char *from, GError **error)
         const char *label = (const char *)sqlite3_column_text(row, 0);
         g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
                     "%s: the results of %s, seed %" PRId64
-                    " differ: a module is not deterministic (see dasim verify), or one of the "
-                    "files is damaged (see dasim results)",
+                    " differ: a module (see dasim verify) or a program (also its standard error) "
+                    "is not deterministic, or one of the files is damaged (see dasim results)",
                     from, label, (int64_t)sqlite3_column_int64(row, 1));
     } else if (code != SQLITE_DONE) {
         store_set_error(s, error);

@@ -6,7 +6,10 @@ local gate = algorithm {
   name = "gate", provides = "election", promises = { "agreement_on_leader" }, assumes = { "fifo" },
   messages = { DATA = {}, OPEN = {} }, state = { is_open = false },
   on_boot = function(me)
-    if me.id == 1 then me:indicate("LEADER", { leader = 1 }) me:send(0, "DATA") me:send(0, "OPEN") end
+    if me.id == 0 then return end
+    me:indicate("LEADER", { leader = 1 })
+    me:send(0, "DATA")
+    me:send(0, "OPEN")
   end,
   on_request = { ELECT = function() end },
   accepts = { DATA = function(me) return me.is_open end },
@@ -16,4 +19,6 @@ local gate = algorithm {
   },
 }
 
-return scenario { nodes = 2, run = gate {}, links = { fifo = param("fifo", false) }, duration = "1s" }
+return scenario {
+  nodes = 2, run = gate {}, links = { fifo = param("fifo", false) }, duration = "1s",
+}
