@@ -40,15 +40,31 @@ static bool has_role(const faults *f, world *w, const target *t, uint32_t compon
     return world_plays_role(w, node, component, t->role, t->number);
 }
 
+/* Without an election, only a field `term` of the component can show which leader is the newest. */
+static uint32_t leader_by_field(const faults *f, world *w, const target *t, uint32_t component,
+                                uint32_t lowest)
+{
+    uint32_t found = lowest;
+    for (uint32_t node = lowest + 1; node < world_nodes(w); node++) {
+        if (has_role(f, w, t, component, node) &&
+            world_field(w, node, component, "term") > world_field(w, found, component, "term")) {
+            found = node;
+        }
+    }
+    return found;
+}
+
 /* An old leader that is paused or cut off still has its role, so the highest term decides. `lowest`
  * is the lowest node on which the component has the role. */
 static uint32_t newest_with_role(const faults *f, world *w, const target *t, uint32_t component,
                                  uint32_t lowest)
 {
     uint32_t election = t->owner || (f->elections >> component & 1) ? component : f->election;
-    if (!is_leader_role(t) || !(f->elections >> election & 1) ||
-        !has_role(f, w, t, election, lowest)) {
-        return lowest; /* the terms say nothing about this role */
+    if (!is_leader_role(t)) {
+        return lowest;
+    }
+    if (!(f->elections >> election & 1) || !has_role(f, w, t, election, lowest)) {
+        return leader_by_field(f, w, t, component, lowest);
     }
     uint32_t found = lowest;
     for (uint32_t node = 0; node < world_nodes(w); node++) {

@@ -318,3 +318,17 @@ bool world_plays_role(const world *w, uint32_t node, uint32_t component, const c
            (plays(w, world_state(w, node, component), a->state, role, index) ||
             plays(w, world_stable(w, node, component), a->stable, role, index));
 }
+
+int64_t world_field(const world *w, uint32_t node, uint32_t component, const char *name)
+{
+    const world_config *c = world_config_of(w);
+    const dasim_algorithm *a = c->stack[component].algorithm;
+    const bool is_stable = field_named(a->stable, name) != NULL;
+    const dasim_field *fields = is_stable ? a->stable : a->state, *f = field_named(fields, name);
+    if (f == NULL) {
+        return -1;
+    }
+    const void *block = (is_stable ? world_stable : world_state)(w, node, component);
+    const uint32_t offset = field_offset(fields, (uint32_t)(f - fields), c->nodes, c->resources);
+    return field_value(block, f, offset, 0);
+}

@@ -529,6 +529,9 @@ uint32_t field_present(const void *block, size_t size, const dasim_field *fields
                        uint32_t nodes, uint32_t resources);
 /* The field with this name; NULL: none. `fields` can be NULL. */
 const dasim_field *field_named(const dasim_field *fields, const char *name);
+/* The first value of the field with this name, in the stable storage or else in the state of a node
+ * that is up; -1: there is no such field. */
+int64_t world_field(const world *w, uint32_t node, uint32_t component, const char *name);
 /* Is there a field or a record with this name? A record consists of two or more fields with names
  * of the form NAME_MEMBER. `fields` can be NULL. */
 bool fields_have(const dasim_field *fields, const char *name);

@@ -119,6 +119,15 @@ static bool has_busy_node(const execution *x)
     return world_look_ahead(x->session->world).has_busy_node;
 }
 
+/* Do so many events wait at a node that the round since `start` has not covered them? A round often
+ * ends just when several heartbeats arrive at a slow node; that is no backlog. */
+static bool ends_with_backlog(const execution *x, int64_t start)
+{
+    enum { PARTS_OF_ROUND = 4 };
+    const world *w = x->session->world;
+    return has_busy_node(x) && world_backlog(w) >= (world_now(w) - start) / PARTS_OF_ROUND;
+}
+
 /* Old messages in a long queue can start timeouts, such as a lease, when they are handled. */
 static void note_backlog(execution *x)
 {
@@ -146,12 +155,12 @@ static bool has_reached(const execution *x, int64_t end, world_status status)
 }
 
 /* Runs until `end`, or until nothing is left to wait for. Counts the complete rounds, and the quiet
- * ones: those since the last progress of a client at whose end no node is busy. Both are UINT32_MAX
+ * ones: those since the last progress of a client at whose end no node has a backlog. Both are UINT32_MAX
  * if no events are left. Returns false if the run must end now. */
 static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
 {
     world_status status = WORLD_STOPPED;
-    int64_t round_end = settling_round_end(x->session);
+    int64_t round_start = world_now(x->session->world), round_end = settling_round_end(x->session);
     int64_t progress = session_last_progress(x->session);
     /* Once clients are quiet, longer rounds save time. They must still show a late progress. */
     const int64_t long_round = (end - world_now(x->session->world)) / LONG_ROUNDS;
@@ -176,8 +185,9 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
         bool has_progress = session_last_progress(x->session) > progress;
         *quiet = has_progress ? 0 : *quiet;
         if (status == WORLD_LIMIT && world_now(x->session->world) >= round_end) {
-            *quiet += counts && !has_progress && !has_busy_node(x);
+            *quiet += counts && !has_progress && !ends_with_backlog(x, round_start);
             counts = true;
+            round_start = world_now(x->session->world);
             progress = session_last_progress(x->session);
             round_end = settling_round_end(x->session);
             news = *rounds <= ROUNDS_WATCHED ? faults_news(x->session->faults) : news;

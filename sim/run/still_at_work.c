@@ -159,29 +159,15 @@ static bool log_lacks_leader(const world *w)
     return false;
 }
 
-/* The field with this name of `fields`, which describe `data`; -1: there is none. */
-static int64_t value_named(const world *w, const dasim_field *fields, const void *data,
-                           const char *name)
-{
-    const world_config *c = world_config_of(w);
-    const dasim_field *f = field_named(fields, name);
-    return f ? field_value(data, f,
-                           field_offset(fields, (uint32_t)(f - fields), c->nodes, c->resources), 0)
-             : -1;
-}
-
 /* Has each node that the leader reaches committed all entries of the leader? */
 static bool log_is_complete(const world *w, uint32_t component)
 {
-    const dasim_algorithm *a = world_config_of(w)->stack[component].algorithm;
     const uint32_t leader = find_leader(w, component, can_vote);
-    const int64_t length =
-        leader == NOBODY ? -1
-                         : value_named(w, a->stable, world_stable(w, leader, component), "length");
+    const int64_t length = leader == NOBODY ? -1 : world_field(w, leader, component, "length");
     bool is = length >= 0;
     for (uint32_t node = 0; is && node < world_nodes(w); node++) {
         is = !is_active(w, node) || !are_connected(w, leader, node) ||
-             value_named(w, a->state, world_state(w, node, component), "committed") == length;
+             world_field(w, node, component, "committed") == length;
     }
     return is;
 }

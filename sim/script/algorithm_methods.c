@@ -1,9 +1,11 @@
 /* The methods of `me`: the functions of dasim.h. Methods that change the world add an effect. */
 #include "script/algorithm.h"
 
+#include "base/service.h"
 #include "sandbox/sandbox.h"
 #include "text/escape.h"
 
+#include <dasim_channel.h>
 #include <lauxlib.h>
 #include <stdio.h>
 #include <string.h>
@@ -220,6 +222,21 @@ static bool lacks_node(lua_State *L, int index, const dasim_field *id, const voi
     return lua_isnoneornil(L, index) || lua_getfield(L, index, id->name) == LUA_TNIL;
 }
 
+static void check_frame(lua_State *L, const lua_component *c, const void *argument)
+{
+    dasim_call call;
+    memcpy(&call, argument, sizeof call);
+    if (call.process == c->self->id) {
+        fail_at(L, line_of_caller(L),
+                "OUTPUT.process is this node, but a transport needs another one");
+    }
+    if (call.value != 0) {
+        fail_at(L, line_of_caller(L),
+                "a transport does not carry `value`, only a text, which Lua cannot send; use "
+                "me:send()");
+    }
+}
+
 /* The kernel checks the argument, too, but it does not know the line. */
 static void check_argument(lua_State *L, const lua_component *c, const dasim_algorithm *a,
                            bool is_request, uint32_t op, int index, const void *argument)
@@ -234,6 +251,9 @@ static void check_argument(lua_State *L, const lua_component *c, const dasim_alg
     }
     if (!operation_check(a, is_request, op, argument, o->size, &config, error, sizeof error)) {
         fail_at(L, line_of_caller(L), "%s", error);
+    }
+    if (is_request && op == DASIM_OUTPUT && algorithm_provides(a, DASIM_TRANSPORT)) {
+        check_frame(L, c, argument);
     }
 }
 

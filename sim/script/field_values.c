@@ -42,6 +42,16 @@ void refuse_same_name(lua_State *L, int line, const char *subject, uint32_t a, u
     }
 }
 
+static bool has_algorithm(const world_config *config, const char *name)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        has |= strcmp(config->stack[i].algorithm->name, name) == 0;
+    }
+    return has;
+}
+
+/* If the user's "bully" and the module of this name both run, "bully.leader" is of the module. */
 const char *name_without_owner(lua_State *L, const world_config *config, uint32_t component,
                                const char *name)
 {
@@ -49,7 +59,8 @@ const char *name_without_owner(lua_State *L, const world_config *config, uint32_
         return name;
     }
     const char *algorithm = config->stack[component].algorithm->name;
-    const char *field = after_owner(name_as_written(L, algorithm), name);
+    const char *written = name_as_written(L, algorithm);
+    const char *field = after_owner(has_algorithm(config, written) ? algorithm : written, name);
     field = field ? field : after_end_of_owner(stack_component_name(config, component).text, name);
     return field ? field : name;
 }

@@ -77,14 +77,32 @@ static void add_process(lua_State *L, const location *p, scenario *out, uint32_t
     if (out->workload.make && out->workload.has_client(out->workload.config, h->node)) {
         h->taken = out->workload.service;
     }
-    if (h->name[0] == '\0') {
-        snprintf(h->name, sizeof h->name, "p%u", number + 1);
-    }
     lua_pushvalue(L, -1);
     h->self = luaL_ref(L, LUA_REGISTRYINDEX);
     out->processes[number] = (process_config){h->node, h->on_recover};
     s->processes[number] = h;
     out->process_count = number + 1;
+}
+
+/* A process without a name must not get that of another one: kill() would end both. */
+static void assign_names(const script *s, const scenario *out)
+{
+    GHashTable *given = g_hash_table_new(g_str_hash, g_str_equal);
+    for (uint32_t i = 0; i < out->process_count; i++) {
+        if (s->processes[i]->name[0] != '\0') {
+            g_hash_table_add(given, s->processes[i]->name);
+        }
+    }
+    for (uint32_t i = 0; i < out->process_count; i++) {
+        process_handle *h = s->processes[i];
+        if (h->name[0] == '\0') {
+            snprintf(h->name, sizeof h->name, "p%u", i + 1);
+            if (g_hash_table_contains(given, h->name)) {
+                snprintf(h->name, sizeof h->name, "unnamed%u", i + 1);
+            }
+        }
+    }
+    g_hash_table_destroy(given);
 }
 
 static void assign_indexes(const script *s, const scenario *out)
@@ -135,6 +153,7 @@ void processes_read(const reader *r, scenario *out)
         lua_pop(L, 1);
     }
     lua_pop(L, 1);
+    assign_names(s, out);
     assign_indexes(s, out);
     preempt_read(r, out); /* it can name processes */
 }

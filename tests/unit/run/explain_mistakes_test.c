@@ -525,3 +525,36 @@ Test (explain_mistakes, a_component_does_not_run_beside_the_one_that_it_uses) {
                  "events = 3 }",
                  "runs beside", false);
 }
+
+Test (explain_mistakes, heartbeats_that_meet_at_a_slow_node_do_not_hide_a_blocked_lock) {
+    expect_words("return scenario { nodes = 4, duration = '1s', settle = '10s', run = "
+                 "mutex.ricart_agrawala { failure_detector = failure_detector.heartbeat {} }, "
+                 "workload = lock_clients { think = '15ms', hold = '2ms' }, "
+                 "faults = { drop('REPLY', nth(2)), at(0, slow(1, '10us')) } }",
+                 "every_request_granted violated", true);
+}
+
+Test (explain_mistakes, the_leader_of_a_log_in_lua_is_the_one_with_the_highest_term) {
+    expect_words("on('crash', function(e) assert(e.node == 2, 'deposed') end) "
+                 "return scenario { nodes = 3, duration = '1s', run = algorithm { name = 'a', "
+                 "state = { role = one_of('follower', 'leader'), term = 0 }, "
+                 "on_boot = function(me) me.role, me.term = 'leader', me.id end } {}, "
+                 "faults = { at('1ms', crash(leader())) } }",
+                 "deposed", false);
+}
+
+Test (explain_mistakes, a_process_without_a_name_does_not_get_that_of_another_one) {
+    expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
+                 "process(0, function(p) p:wait(p:semaphore('s', 0)) end), "
+                 "process(0, { name = 'p1' }, function(p) p:sleep('1s') end) }, "
+                 "faults = { at('1ms', kill('p1')) } }",
+                 "unnamed1 (line", true);
+}
+
+Test (explain_mistakes, a_role_of_a_module_can_be_named_below_an_algorithm_with_its_name) {
+    expect_words("return scenario { nodes = 3, duration = '1s', run = algorithm { name = 'bully', "
+                 "uses = { 'election' }, state = { role = one_of('follower', 'leader') }, "
+                 "on_indication = { LEADER = function() end } } { election = election.bully {} }, "
+                 "faults = { at('1ms', elect(0)), at('500ms', crash(role('bully.leader'))) } }",
+                 "node 2 crashed at 500 ms", true);
+}
