@@ -119,13 +119,17 @@ static bool has_busy_node(const execution *x)
     return world_look_ahead(x->session->world).has_busy_node;
 }
 
-/* Do so many events wait at a node that the round since `start` has not covered them? A round often
- * ends just when several heartbeats arrive at a slow node; that is no backlog. */
+/* Do so many events wait at a node that they take a good part of a timeout, or of the round since
+ * `start`? A round often ends just when several heartbeats arrive at a slow node; that is no
+ * backlog. */
 static bool ends_with_backlog(const execution *x, int64_t start)
 {
     enum { PARTS_OF_ROUND = 4 };
     const world *w = x->session->world;
-    return has_busy_node(x) && world_backlog(w) >= (world_now(w) - start) / PARTS_OF_ROUND;
+    const int64_t timeout = stack_longest_duration(world_config_of(w));
+    const int64_t round = world_now(w) - start;
+    return has_busy_node(x) &&
+           world_backlog(w) >= (timeout > 0 ? MIN(timeout, round) : round) / PARTS_OF_ROUND;
 }
 
 /* Old messages in a long queue can start timeouts, such as a lease, when they are handled. */
@@ -155,8 +159,8 @@ static bool has_reached(const execution *x, int64_t end, world_status status)
 }
 
 /* Runs until `end`, or until nothing is left to wait for. Counts the complete rounds, and the quiet
- * ones: those since the last progress of a client at whose end no node has a backlog. Both are UINT32_MAX
- * if no events are left. Returns false if the run must end now. */
+ * ones: those since the last progress of a client at whose end no node has a backlog. Both are
+ * UINT32_MAX if no events are left. Returns false if the run must end now. */
 static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
 {
     world_status status = WORLD_STOPPED;

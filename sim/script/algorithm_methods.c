@@ -227,13 +227,13 @@ static void check_frame(lua_State *L, const lua_component *c, const void *argume
     dasim_call call;
     memcpy(&call, argument, sizeof call);
     if (call.process == c->self->id) {
-        fail_at(L, line_of_caller(L),
-                "OUTPUT.process is this node, but a transport needs another one");
+        fail_at(L, line_of_caller(L), "OUTPUT.process is this node, but must be another one");
     }
     if (call.value != 0) {
         fail_at(L, line_of_caller(L),
-                "a transport does not carry `value`, only a text, which Lua cannot send; use "
-                "me:send()");
+                "OUTPUT.value is %lld, but must be 0: a transport carries only a text, which Lua "
+                "cannot send; use me:send()",
+                (long long)call.value);
     }
 }
 
