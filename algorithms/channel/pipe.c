@@ -438,6 +438,9 @@ static int64_t call_write(dasim_node *self, const dasim_call *call, const file *
     if (size == 0 || p->readers == 0) {
         return size == 0 ? 0 : -DASIM_EPIPE;
     }
+    if (f->nonblock && p->bytes == 0 && piece < self->params[PIPE_BUF]) {
+        piece = MIN(size, (uint32_t)self->params[PIPE_BUF]); /* POSIX: write(), O_NONBLOCK */
+    }
     uint32_t done = fill(self, p, bytes, piece, false);
     /* A long write leaves the pool to other pipes: it waits with one page, and dasim sends the rest
      * again. */

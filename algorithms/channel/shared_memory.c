@@ -502,6 +502,12 @@ static int64_t forked(dasim_node *self, process_state *t)
             opened_of(self)[to[i] - 1].references++;
         }
     }
+    for (uint32_t i = 0; i < self->params[OBJECTS]; i++) {
+        object *o = (object *)self->stable + i;
+        if (o->creator == child + 1) { /* an earlier child with this index, before a crash */
+            o->creator = 0;
+        }
+    }
     answer(self, t, 0);
     return 0;
 }

@@ -22,6 +22,10 @@ static const char *words_of_large_draw(const large_draw *d, GString *text)
     if (d->line > 0) {
         g_string_append_printf(text, " (line %d)", d->line);
     }
+    if (d->line == 0 && !d->timer) {
+        g_string_append(text, " (a module can draw them, as a pipe with `posix` does to divide a "
+                              "write of more than `pipe_buf` bytes)");
+    }
     g_string_append(text, !d->timer     ? "; draw fewer numbers, with at most 256 values each"
                           : d->line > 0 ? "; " EXPLORE_FEW_DURATIONS
                                         : "; draw one of a few durations, or try --untimed");

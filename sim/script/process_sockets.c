@@ -6,6 +6,7 @@
 #include <string.h>
 
 enum { PORT_MAX = 65535, ADDRESS_BYTES = 8, BACKLOG_USUAL = 8, BACKLOG_MAX = 4096 };
+enum { PROTOCOL_TCP = 6, PROTOCOL_UDP = 17 };
 
 static const char *const types[] = {"stream", "datagram", "raw", NULL};
 
@@ -24,6 +25,15 @@ static void take_socket(lua_State *L, call_asked *a)
         reader r = reader_of_argument(L, 4, "p:socket", options, false);
         read_switch(&r, "nonblock", &nonblock);
         read_integer(&r, "protocol", 0, 255, &protocol);
+    }
+    const char *kind = string_at(L, 3);
+    const int64_t usual = !g_str_equal(string_at(L, 2), "internet") ? 0
+                          : g_str_equal(kind, "stream")             ? PROTOCOL_TCP
+                                                                    : PROTOCOL_UDP;
+    if (protocol != 0 && protocol != usual && !g_str_equal(kind, "raw")) {
+        fail_at(L, line_of_caller(L),
+                "p:socket(): protocol is %d, but only a raw socket can choose it; leave it out",
+                (int)protocol);
     }
     a->value |= protocol << 16;
     a->flags = nonblock ? DASIM_CALL_NONBLOCK : 0;

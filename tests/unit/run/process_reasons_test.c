@@ -113,6 +113,25 @@ Test (process_reasons, a_process_that_returns_a_reason_is_reported) {
     outcome_clear(&o);
 }
 
+Test (process_reasons, posix_lets_a_long_write_into_an_empty_pipe_transfer_pipe_buf_bytes) {
+    expect_notes(SCENARIO("run = channel.pipe { posix = true }",
+                          ON(0, "local r, w = p:pipe() p:nonblock(w, true) local least = 600 "
+                                "for _ = 1, 40 do "
+                                "least = math.min(least, p:write(w, ('a'):rep(600))) p:read(r) end "
+                                "p:note(least)")),
+                 "p1: 512;");
+}
+
+Test (process_reasons, a_child_does_not_own_the_file_of_a_child_from_before_a_crash) {
+    expect_notes("return scenario { nodes = 1, run = channel.shared_memory {}, "
+                 "faults = { at('1ms', crash(0, { lasts = '1ms' })) }, processes = { "
+                 "process(0, { on_recover = true }, function(p) local is_first = p:now() < 1 * ms "
+                 "p:fork({ name = 'c' }, function(c) "
+                 "local _, why = c:attach('f', 'rw', { file = true, others = 'none' }) "
+                 "if is_first then c:sleep('1s') else c:note(why) end end) p:wait() end) } }",
+                 "c: EACCES;");
+}
+
 Test (process_reasons, a_datagram_to_an_unbound_port_leaves_a_note) {
     expect_notes(SCENARIO("run = channel.socket {}",
                           ON(0, "p:send_to(p:socket('internet', 'datagram'), 0, 80, 'x')")),
