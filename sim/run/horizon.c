@@ -358,15 +358,28 @@ static bool follow_messages(execution *x)
 {
     enum { HOPS_MAX = 100 }; /* a token circulates for ever */
     enum { EVENTS_MIN = 20000, EVENTS_PER_PAIR = 16 };
+    /* On an overloaded link, each hop takes longer than the last one. One that takes more than
+     * twice as long counts as several. */
+    enum { GROWING_HOPS = 8, HOPS_OF_DOUBLING = 3 };
     const uint64_t nodes = world_nodes(x->session->world);
     const uint64_t events_max =
         2 * world_events(x->session->world) + EVENTS_MIN + EVENTS_PER_PAIR * nodes * nodes;
     uint64_t followed = 0;
+    uint32_t growing = 0;
+    int64_t last_length = 0;
     for (uint32_t hops = 0; hops < HOPS_MAX && followed < world_records(x->session->world);
          hops++) {
         followed = world_records(x->session->world);
+        const int64_t began = world_now(x->session->world);
         if (!follow_hop(x, followed, events_max)) {
             return false;
+        }
+        const int64_t length = world_now(x->session->world) - began;
+        growing += length / 2 > last_length ? HOPS_OF_DOUBLING : 1;
+        growing = length > last_length ? growing : 0;
+        last_length = length;
+        if (growing >= GROWING_HOPS && world_events(x->session->world) > events_max) {
+            break;
         }
     }
     return true;

@@ -558,3 +558,16 @@ Test (explain_mistakes, a_role_of_a_module_can_be_named_below_an_algorithm_with_
                  "faults = { at('1ms', elect(0)), at('500ms', crash(role('bully.leader'))) } }",
                  "node 2 crashed at 500 ms", true);
 }
+
+Test (explain_mistakes, heartbeats_that_overload_a_link_do_not_keep_a_finished_run_going) {
+    expect_words("return scenario { nodes = 3, events = 1000000, run = algorithm { name = 'a', "
+                 "provides = 'echo', requests = { ECHO = { value = 0 } }, messages = { H = {} }, "
+                 "indications = { ECHO_OK = { value = 0 } }, answers = { ECHO = 'ECHO_OK' }, "
+                 "on_boot = function(me) me:arm('tick', '10ms') me:broadcast('H') end, "
+                 "on_request = { ECHO = function(me, m) me:indicate('ECHO_OK', m) end }, "
+                 "on_message = { H = function() end }, on_timer = { "
+                 "tick = function(me) me:broadcast('H') me:arm('tick', '10ms') end } } {}, "
+                 "links = { bandwidth = '3kB/s', header = '40B' }, "
+                 "workload = request_clients { clients = { 1 }, requests = 1 } }",
+                 "every_request_answered holds", true);
+}
