@@ -23,13 +23,19 @@ typedef struct clock_step {
     int64_t at, back; /* ns; `back` is 0 if there is no such step */
 } clock_step;
 
+typedef struct node_state {
+    bool is_paused;
+    moment_of_run sent; /* of the last message that it has handled; record 0: a timer came later */
+    int64_t handled_at;
+} node_state;
+
 struct stragglers {
     map undelivered;         /* SEND -> chained_message */
     GArray *late;            /* chained_message: delivered, but stragglers of earlier reads */
     chained_message handled; /* by the handler that runs; delivery 0: none */
     int64_t handled_at, acknowledged_at;
     uint64_t hops_max;
-    bool *is_paused;     /* by node */
+    node_state *nodes;
     clock_step set_back; /* the step that can delay a timer until the latest time */
 };
 
@@ -39,7 +45,7 @@ stragglers *stragglers_new(uint32_t nodes)
     map_init(&s->undelivered, sizeof(chained_message));
     s->late = g_array_new(FALSE, FALSE, sizeof(chained_message));
     s->hops_max = MAX((uint64_t)HOPS_MAX, 2 * (uint64_t)nodes);
-    s->is_paused = g_new0(bool, nodes);
+    s->nodes = g_new0(node_state, nodes);
     return s;
 }
 
@@ -47,7 +53,7 @@ void stragglers_free(stragglers *s)
 {
     map_clear(&s->undelivered);
     g_array_free(s->late, TRUE);
-    g_free(s->is_paused);
+    g_free(s->nodes);
     g_free(s);
 }
 
@@ -76,10 +82,23 @@ static void on_receive(stragglers *s, const record *r)
 {
     bool is_first_copy = map_take(&s->undelivered, r->cause, &s->handled);
     s->handled.delivery = is_first_copy ? r->number : 0;
-    s->handled_at = r->at;
+    s->handled_at = s->nodes[r->node].handled_at = r->at;
+    s->nodes[r->node].sent = is_first_copy ? s->handled.sent : (moment_of_run){0};
     if (is_first_copy && is_old(s, &s->handled, r->at)) {
         g_array_append_val(s->late, s->handled);
     }
+}
+
+/* No record shows how long a timer has waited at a busy node. If it closely follows a message, it
+ * can have waited in the same queue, so its chain begins when this message was sent. */
+static void on_timer(stragglers *s, const record *r)
+{
+    node_state *n = &s->nodes[r->node];
+    const bool follows = n->sent.record > 0 && r->at - n->handled_at < n->handled_at - n->sent.at;
+    s->handled =
+        (chained_message){.began = n->sent, .delivery = follows ? r->number : 0, .to = r->node};
+    s->handled_at = r->at;
+    n->sent.record = 0;
 }
 
 static int64_t end_of_delay(const clock_step *step)
@@ -106,11 +125,11 @@ void stragglers_record(stragglers *s, const record *r)
     } else if (r->kind == RECORD_LOST) {
         map_take(&s->undelivered, r->cause, NULL);
     } else if (r->kind == RECORD_TIMER) {
-        s->handled.delivery = 0;
+        on_timer(s, r);
     } else if (r->kind == RECORD_CLOCK) {
         on_clock(s, r);
     } else if (RECORDS(r->kind) & STRAGGLER_RECORDS) {
-        s->is_paused[r->node] = r->kind == RECORD_PAUSE;
+        s->nodes[r->node].is_paused = r->kind == RECORD_PAUSE;
     }
 }
 
@@ -139,7 +158,8 @@ static bool explains_better(const search *s, const chained_message *m, const cha
 
 static void consider(search *s, const chained_message *m)
 {
-    bool is_missed = m->delivery > 0 ? m->delivery > s->read.record : !s->of->is_paused[m->to];
+    bool is_missed =
+        m->delivery > 0 ? m->delivery > s->read.record : !s->of->nodes[m->to].is_paused;
     if (is_missed && m->began.record < s->read.record && is_old(s->of, m, s->read.at) &&
         (s->best == NULL || explains_better(s, m, s->best))) {
         s->best = m;

@@ -202,6 +202,13 @@ static bool only_looks(const operation *o)
 }
 
 /* The process makes a step, and does not continue until its next alarm. */
+/* A timeout runs on the monotonic clock of the node, at its present rate. In simulated time. */
+static int64_t timeout_of(const processes *self, const world *w, uint32_t id, const operation *o)
+{
+    const uint32_t node = process_node(self, process_state_of(self, w), id);
+    return o->timeout > 0 ? world_simulated_duration(w, node, o->timeout) : o->timeout;
+}
+
 static void begin_step(const processes *self, world *w, uint32_t id, const operation *o)
 {
     process *p = &process_state_of(self, w)->processes[id];
@@ -213,7 +220,7 @@ static void begin_step(const processes *self, world *w, uint32_t id, const opera
     p->since = p->attempted = world_now(w);
     p->wanted_at = MAX(p->wanted_at, world_alarm_time(w));
     p->is_woken = false;
-    p->until = o->timeout >= 0 ? p->since + MIN(o->timeout, INT64_MAX - p->since) : -1;
+    p->until = o->timeout >= 0 ? duration_after(p->since, timeout_of(self, w, id, o)) : -1;
     p->asked = world_records(w);
     p->timed_out = false;
     p->is_idle = o->kind == OPERATION_SLEEP || only_looks(o);
@@ -320,7 +327,7 @@ static void block(const processes *self, world *w, uint32_t id, const operation 
         process_change(s, p, PHASE_WAITING, p->holds);
         request(self, w, id, o);
         if (o->timeout >= 0) {
-            process_wake(self, w, id, o->timeout);
+            process_wake(self, w, id, timeout_of(self, w, id, o));
         }
     }
     load_check_end(&self->load, w);

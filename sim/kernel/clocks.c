@@ -212,7 +212,8 @@ int64_t world_steady_time(const world *w, uint32_t node)
 
 int64_t world_simulated_duration(const world *w, uint32_t node, int64_t local)
 {
-    __int128 duration = (__int128)local * billion / (billion + world_clock_drift(w, node));
+    const __int128 rate = billion + world_clock_drift(w, node);
+    const __int128 duration = ((__int128)local * billion + rate - 1) / rate;
     return duration > INT64_MAX ? INT64_MAX : (int64_t)duration;
 }
 

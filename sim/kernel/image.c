@@ -212,15 +212,12 @@ static bool is_on_the_way(const event *e)
     return kind == EVENT_DOWNLINK || kind == EVENT_RELAY;
 }
 
-/* Hashes the effect of an event, but not its cause or its slot. */
+/* Hashes the effect of an event, but not its cause, its number or its slot. */
 static void hash_event(const world *w, digest *d, int64_t at, uint32_t slot)
 {
     const event *e = event_at(w, slot);
     bool is_message = (e->kind & ~EVENT_FLAGS) == EVENT_MESSAGE; /* `last_refused` is a slot */
     uint32_t generation = e->kind == EVENT_TIMER || is_message ? 0 : e->generation;
-    if (is_on_the_way(e)) {
-        digest_add(d, &e->number, sizeof e->number);
-    }
     uint64_t head[4] = {(uint64_t)at, pair_key(e->node, e->peer), pair_key(e->size, generation),
                         (uint64_t)e->type << 16 | (uint64_t)e->kind << 8 | e->component};
     digest_add(d, head, sizeof head);
@@ -246,9 +243,14 @@ static void hash_pending(const world *w, digest *d)
 {
     queue *copy = copy_of_pending(w);
     for (queue_entry next; queue_pop(copy, INT64_MAX, &next);) {
-        if (!event_is_stale(w, next.at, next.item)) {
-            hash_event(w, d, next.at, next.item);
+        const event *e = event_at(w, next.item);
+        if (event_is_stale(w, next.at, next.item)) {
+            continue;
         }
+        if (is_on_the_way(e)) {
+            digest_add(d, &e->number, sizeof e->number);
+        }
+        hash_event(w, d, next.at, next.item);
     }
     queue_free(copy);
 }

@@ -666,7 +666,7 @@ int64_t world_clock_drift(const world *w, uint32_t node);     /* ppb, with corre
 int64_t world_clock_own_drift(const world *w, uint32_t node); /* without them */
 /* The local time without the steps of the clock. Not for a world that replays a trace. */
 int64_t world_steady_time(const world *w, uint32_t node);
-/* The simulated time in which the clock advances by `local` ns, at its present rate. */
+/* The simulated time in which the clock advances by `local` ns, at its present rate; rounded up. */
 int64_t world_simulated_duration(const world *w, uint32_t node, int64_t local);
 /* The longest simulated time by which steps have postponed a deadline that the component can have
  * on a node that is up. A step counts only if it has moved a timer of the node, or if the node has

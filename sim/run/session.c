@@ -335,9 +335,23 @@ bool session_is_idle(const session *s)
     return idle;
 }
 
+static bool has_client_in_loop(const session *s)
+{
+    if (s->processes == NULL || !processes_repeat(s->processes, s->world)) {
+        return false;
+    }
+    bool has = false;
+    for (uint32_t i = 0; i < session_process_count(s) && !has; i++) {
+        process_status status;
+        has = process_status_of(s->processes, s->world, i, &status) &&
+              status.step == PROCESS_REPEATS && !scenario_process_serves(s->scenario, i);
+    }
+    return has;
+}
+
 bool session_clients_wait(const session *s)
 {
-    return !session_is_idle(s) || (s->processes && processes_repeat(s->processes, s->world));
+    return !session_is_idle(s) || has_client_in_loop(s);
 }
 
 int64_t session_last_progress(const session *s)

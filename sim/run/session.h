@@ -43,7 +43,7 @@ bool session_is_complete(const session *s);
 bool session_is_idle(const session *s);
 /* Is the node down, and would a client have work there after its recovery? */
 bool session_awaits_recovery(const session *s, uint32_t node);
-/* Returns true if it is not idle, or if a process is in an endless loop. */
+/* Returns true if it is not idle, or if a process that is no server is in an endless loop. */
 bool session_clients_wait(const session *s);
 /* The last time at which a client completed a part of its work. */
 int64_t session_last_progress(const session *s);

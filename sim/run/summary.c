@@ -554,15 +554,29 @@ static bool ignores_steps(const scenario *s)
     return has_monotonic && !has_other;
 }
 
+/* Do the parameters give no built-in algorithm a time that a step could move? */
+static bool has_no_timeout(const scenario *s)
+{
+    bool has = s->has_read_clock || stack_longest_duration(&s->world) > 0;
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        const dasim_algorithm *a = s->world.stack[i].algorithm;
+        has |= a->foreign || s->stack[i].is_of_user || algorithm_provides(a, DASIM_CHANNEL);
+    }
+    return !has;
+}
+
 /* Without this line, a run with step_clock() would look like a test that was passed. */
 static void put_ignored_step(page *p, const scenario *s, const run_result *r)
 {
     bool has_stepped = r->breaches && breaches_disturbances(r->breaches)->step.record > 0;
-    for (guint i = 0; has_stepped && ignores_steps(s) && i < s->faults->len; i++) {
+    const char *why = has_no_timeout(s) ? ": with these parameters, no algorithm has one"
+                      : ignores_steps(s)
+                          ? ": the clock is monotonic; add clocks = { monotonic = false }"
+                          : NULL;
+    for (guint i = 0; has_stepped && why && i < s->faults->len; i++) {
         const fault *f = &g_array_index(s->faults, fault, i);
         if (f->action.kind == ACTION_STEP && f->line > 0) {
-            put_harmless(p, fault_label(f->line).text, "moved no timeout",
-                         g_strdup(": the clock is monotonic; add clocks = { monotonic = false }"));
+            put_harmless(p, fault_label(f->line).text, "moved no timeout", g_strdup(why));
             return;
         }
     }

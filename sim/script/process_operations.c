@@ -403,16 +403,30 @@ static int ask_write(lua_State *L)
     return stop(L, "p:write", o);
 }
 
+/* Is p:send() or p:receive() meant for a descriptor, and not for a mailbox? If the scenario has
+ * descriptors, nil is the result of a call that has failed, and an error. */
+static bool takes_descriptor(lua_State *L, const char *method)
+{
+    const world_config *config = &script_of(L)->out->world;
+    for (uint32_t i = 0; lua_isnil(L, 2) && i < config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        if (algorithm_provides(a, DASIM_CHANNEL) && strcmp(a->name, "mailbox") != 0) {
+            is_memory(L, 2, method, "a descriptor");
+        }
+    }
+    return descriptor_at(L, 2) != NULL;
+}
+
 static int ask_send(lua_State *L)
 {
     method_script(L, "send");
-    return call_ask(L, descriptor_at(L, 2) ? &pipe_forms[PIPE_WRITE] : &pipe_forms[MAIL_SEND]);
+    return call_ask(L, &pipe_forms[takes_descriptor(L, "p:send") ? PIPE_WRITE : MAIL_SEND]);
 }
 
 static int ask_receive(lua_State *L)
 {
     method_script(L, "receive");
-    return call_ask(L, descriptor_at(L, 2) ? &pipe_forms[PIPE_READ] : &pipe_forms[MAIL_RECEIVE]);
+    return call_ask(L, &pipe_forms[takes_descriptor(L, "p:receive") ? PIPE_READ : MAIL_RECEIVE]);
 }
 
 static int ask_elect(lua_State *L)

@@ -136,6 +136,26 @@ Test (explain_clocks, a_step_is_not_called_harmless_if_it_can_have_moved_a_timeo
     expect_words(STEP_WITH_PROCESS("p:now()"), "moved no timeout", true);
 }
 
+#define STEP_WITHOUT_TIMEOUT(keys)                                                                 \
+    "return scenario { nodes = 3, run = mutex.ricart_agrawala {}, " keys "workload = "             \
+    "lock_clients { entries = 2 }, faults = { at('1ms', step_clock(1, '-1s')) } }"
+
+Test (explain_clocks, another_clock_is_no_advice_for_an_algorithm_without_a_timeout) {
+    expect_words(STEP_WITHOUT_TIMEOUT(""), "no algorithm has one", true);
+    expect_words(STEP_WITHOUT_TIMEOUT("clocks = { monotonic = false }, "), "no algorithm has one",
+                 true);
+}
+
+Test (explain_clocks, the_timeout_of_a_process_drifts_with_the_clock_of_its_node) {
+    expect_words("return scenario { nodes = 2, run = { channel.pipe {}, mutex.coordinator {} }, "
+                 "preempt = false, faults = { at(0, set_drift(1, '25%')) }, processes = { "
+                 "process(0, function(p) p:lock(0) p:sleep('1s') p:unlock(0) end), "
+                 "process(1, function(p) p:read(p:pipe(), 1, { timeout = '100ms' }) "
+                 "p:note('read', p:now()) p:lock(0, { timeout = '100ms' }) "
+                 "p:note('lock', p:now()) end) } }",
+                 "p2: read 80ms 160 ms n1 p2: lock 160ms", true);
+}
+
 /* The timeout comes just before the answers of the same time. */
 Test (explain_clocks, such_a_step_keeps_the_order_of_events) {
     expect_words(

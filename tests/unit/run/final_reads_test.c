@@ -532,3 +532,39 @@ Test (final_reads, that_miss_a_change_name_a_clock_that_was_set_back_for_long) {
                  "step_clock(0, '90s')) }",
                  VERDICT_VIOLATED, "the clock of node 1 was set back by 9.00 s");
 }
+
+/* Each node tells its part of a counter to all others once a second, if `gossips`. */
+#define G_COUNTER(gossips, keys)                                                                   \
+    "local a = algorithm { name = 'a', provides = 's', promises = { 'exact_sum' }, "               \
+    "requests = { ADD = { value = 0 }, READ = {} }, state = { part = per_node(0) }, "              \
+    "indications = { ADD_OK = {}, READ_OK = { value = 0 } }, messages = { G = { value = 0 } }, "   \
+    "answers = { ADD = 'ADD_OK', READ = 'READ_OK' }, "                                             \
+    "on_boot = function(me) me:arm('t', '1s') end, on_request = { "                                \
+    "ADD = function(me, m) me.part[me.id] = me.part[me.id] + m.value me:indicate('ADD_OK') end, "  \
+    "READ = function(me) local sum = 0 for i = 0, me.nodes - 1 do sum = sum + me.part[i] end "     \
+    "me:indicate('READ_OK', { value = sum }) end }, "                                              \
+    "on_message = { G = function(me, m) me.part[m.from] = m.value end }, "                         \
+    "on_timer = { t = function(me) me:arm('t', '1s') "                                             \
+    "if " gossips " then me:broadcast('G', { value = me.part[me.id] }) end end } } "               \
+    "return scenario { run = a {}, workload = request_clients { requests = 4, think = '400ms' "    \
+    "}, " keys " }"
+
+static void expect_gossip(const char *text, verdict expected)
+{
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "exact_sum")->finding;
+    cr_expect_eq(f->verdict, expected, "%s: %s", text, f->reason);
+    outcome_clear(&o);
+}
+
+Test (final_reads, do_not_blame_gossip_whose_timer_has_waited_at_a_busy_node) {
+    expect_gossip(G_COUNTER("true", "nodes = 12, service_time = '500ms'"), VERDICT_INCONCLUSIVE);
+    expect_gossip(G_COUNTER("true", "nodes = 12, service_time = '50ms'"), VERDICT_HOLDS);
+    expect_gossip(G_COUNTER("me.id > 0", "nodes = 12, service_time = '50ms'"), VERDICT_VIOLATED);
+}
+
+Test (final_reads, are_judged_beside_an_idle_server) {
+    expect_gossip(G_COUNTER("false", "nodes = 3, processes = { process(0, function(p) p:serve() "
+                                     "while true do p:sleep('100ms') end end) }"),
+                  VERDICT_VIOLATED);
+}

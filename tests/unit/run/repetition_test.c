@@ -115,3 +115,15 @@ Test (repetition, a_slow_election_of_the_user_is_no_violation) {
     expect_verdict(SLOW_ELECTION("1", "settle = '20s', "), "agreement_on_leader", VERDICT_HOLDS);
     expect_verdict(SLOW_ELECTION("0", ""), "agreement_on_leader", VERDICT_VIOLATED);
 }
+
+Test (repetition, is_seen_while_messages_pass_other_nodes) {
+    expect_verdict("local a = algorithm { name = 'a', provides = 'consensus', "
+                   "promises = { 'termination' }, requests = { PROPOSE = { value = 0 } }, "
+                   "indications = { DECIDE = { value = 0 } }, messages = { H = 'alive' }, "
+                   "on_boot = function(me) me:arm('t', '10ms') end, "
+                   "on_request = { PROPOSE = function() end }, on_message = { H = function() end "
+                   "}, on_timer = { t = function(me) me:broadcast('H') me:arm('t', '10ms') end } } "
+                   "return scenario { nodes = 3, run = a {}, duration = '100ms', "
+                   "topology = line(), routing = 'shortest', " FAULTS " }",
+                   "termination", VERDICT_VIOLATED);
+}
