@@ -246,6 +246,15 @@ static const run_verdict *find_inconclusive(const GArray *verdicts, const char *
     return NULL;
 }
 
+static bool has_verdict(const GArray *verdicts, const char *name)
+{
+    bool has = false;
+    for (guint i = 0; i < verdicts->len; i++) {
+        has |= strcmp(g_array_index(verdicts, run_verdict, i).property->name, name) == 0;
+    }
+    return has;
+}
+
 /* Why is there nothing to shrink? */
 static void explain_success(const shrink_options *o, const run_result *result, GError **error)
 {
@@ -253,6 +262,10 @@ static void explain_success(const shrink_options *o, const run_result *result, G
     bool has_failed = run_status_outcome(result->status) == OUTCOME_VIOLATED;
     if (result->status == RUN_CALLBACK) {
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD, "%s", result->explanation);
+    } else if (o->property && !has_verdict(result->verdicts, o->property)) {
+        g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD,
+                    "%s does not check %s; add expect = { %s = \"holds\" } to the scenario",
+                    o->file, o->property, o->property);
     } else if (o->property && (open == NULL || has_failed)) {
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_NO_FAILURE,
                     "%s with seed %" PRIu64 " does not violate %s", o->file, o->seed, o->property);

@@ -25,7 +25,7 @@ typedef struct witnessed_rule {
 void witness_misfortunes(const witness *w, GArray *rules);
 
 /* Returns the shortest delay of a message, but at most `max`, and appends a rule for each message
- * that took longer. */
+ * that took longer. The wait at a paused or slow node does not count. -1: no delay is known. */
 int64_t witness_delays(const witness *w, int64_t max, GArray *rules);
 
 #endif
