@@ -209,7 +209,7 @@ static bool could_serve(const process_graph *g)
         const process *p = process_at(g, i);
         const bool has_clients =
             p->blocked.is_of_server && (p->blocked.scope > BLOCKED_BY_ENDS || next_in_chain(g, p));
-        could |= p->is_stuck && !p->body.serves &&
+        could |= p->is_stuck && !p->body.serves && !is_frozen(g, p) &&
                  (has_clients || p->body.awaits == AWAITS_NOTHING || takes_turns(g, p));
     }
     return could;
@@ -346,6 +346,7 @@ static bool name_earlier_fault(const process_graph *g, const world *w, GString *
         endless_wait wait;
         if (waits_for_any_node(process_at(g, i), &wait)) {
             closeness closest;
+            wait.is_hopeless = true;
             setbacks_date(g->setbacks, w, &wait, &closest);
             if (closest != NO_FAULT) {
                 setbacks_find(g->setbacks, w, &wait, text);

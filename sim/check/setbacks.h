@@ -72,7 +72,8 @@ typedef struct endless_wait {
     uint32_t leader; /* of an election: the one that the node should name */
     uint64_t
         agreed; /* of an election: the nodes have agreed despite the losses before this record */
-    bool is_unasked; /* it waits for a message or an indication, and has made no request */
+    bool is_unasked;  /* it waits for a message or an indication, and has made no request */
+    bool is_hopeless; /* from `since` on, so a later crash or pause is not its cause */
     /* The record of the crash or pause of a holder that the wait leads to, if the lock has not
      * granted its resource since then; 0: none. */
     uint64_t unreleased;

@@ -362,18 +362,46 @@ static closeness listed_closeness(const ranking *k, const world *w, const record
     return is_bystander && setback_lasts(w, stop) ? NO_FAULT : level; /* see lasting_faults.h */
 }
 
+/* By node: the first crash after its last message, or that message if it found the node down; 0:
+ * neither. A later crash loses nothing that a process on another node can wait for. To be freed. */
+static uint64_t *find_silences(const setbacks *s, const world *w)
+{
+    uint64_t *since = g_new0(uint64_t, world_nodes(w));
+    for (guint i = s->stops->len; i-- > 0;) {
+        const record *stop = &g_array_index(s->stops, record, i);
+        const uint64_t last = followups_last_message(s->followups, stop->node);
+        if (stop->kind == RECORD_CRASH && stop->number > last) {
+            since[stop->node] = last > 0 && s->missed[stop->node] >= last ? last : stop->number;
+        }
+    }
+    return since;
+}
+
+/* For a process that waits for a message. `silent_since`: see find_silences(). */
+static bool comes_too_late(const endless_wait *wait, const record *stop, uint64_t silent_since)
+{
+    return (wait->is_hopeless && stop->at > wait->since.at) ||
+           (stop->kind == RECORD_CRASH && stop->node != wait->node && silent_since > 0 &&
+            stop->number > silent_since);
+}
+
 /* Ranks either the late crashes and pauses, which come after all other faults, or the others. */
 static void rank_stops(ranking *k, const world *w, bool late)
 {
     map nodes; /* last_activity */
     map_init(&nodes, sizeof(last_activity));
+    uint64_t *silences = k->wait->is_unasked ? find_silences(k->of, w) : NULL;
     for (guint i = k->of->stops->len; i-- > 0;) {
         const record *stop = &g_array_index(k->of->stops, record, i);
+        if (silences && comes_too_late(k->wait, stop, silences[stop->node])) {
+            continue;
+        }
         closeness level = listed_closeness(k, w, stop);
         if (level != NO_FAULT && is_late(k, w, stop, map_at(&nodes, stop->node)) == late) {
             rank(k, &(setback){*stop, .fault = stop->number}, late ? NO_FAULT : level);
         }
     }
+    g_free(silences);
     map_clear(&nodes);
 }
 

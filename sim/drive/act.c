@@ -533,10 +533,12 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
         f->config.call(f->config.context, w, a->function);
         return; /* its own actions are counted separately */
     case ACTION_KILL: {
-        bool found = f->config.kill(f->config.context, w, a->process) > 0;
+        const uint32_t node = f->config.kill(f->config.context, w, a->process);
+        const bool found = node != NOBODY;
         fault_had_effect(p, found ? EFFECT_DONE : EFFECT_NO_TARGET);
         state->done += found;
         if (found) {
+            state->last = node + 1;
             fault_note_time(f, w);
         }
         fault_log(f, world_now(w), a, who);

@@ -650,6 +650,27 @@ int64_t faults_last_beside_endless(const faults *f)
     return INT64_MAX;
 }
 
+typedef struct next_recovery {
+    const faults *of;
+    int64_t at; /* -1: none */
+} next_recovery;
+
+/* An endless every() has no last time. But its next one counts if it brings back a node. */
+static void note_next_recovery(void *context, int64_t at, uint32_t node, uint64_t data)
+{
+    (void)node;
+    next_recovery *next = context;
+    const faults *f = next->of;
+    for (uint32_t i = 0; alarm_kind_of(data) == ALARM_FAULT && i < f->config.fault_count; i++) {
+        const fault *t = &f->config.faults[i];
+        if (f->numbers[i] == data && t->trigger == TRIGGER_EVERY && is_endless(t) &&
+            t->action.kind == ACTION_RECOVER && fault_is_needed(f, &t->action) &&
+            (f->config.stop_before == 0 || at < f->config.stop_before)) {
+            next->at = MAX(next->at, at);
+        }
+    }
+}
+
 int64_t faults_last_work(const faults *f)
 {
     const fault_state *s = fault_state_of(f, f->world);
@@ -661,7 +682,9 @@ int64_t faults_last_work(const faults *f)
         return faults_last_request(f);
     }
     int64_t last = last_of(f, 1u << ACTION_REQUEST | 1u << ACTION_RECOVER | 1u << ACTION_CALL, -1);
-    return MAX(last, last_end(f));
+    next_recovery next = {f, MAX(last, last_end(f))};
+    world_each_alarm(f->world, f->driver, note_next_recovery, &next);
+    return next.at;
 }
 
 bool fault_comes_nearer(const faults *f, uint32_t i, int64_t recently)

@@ -194,7 +194,7 @@ typedef struct faults_config {
     void *context;
     /* Returns the name of the message, operation or timer of a record. Not to be freed. */
     const char *(*type_name)(const world *w, const record *r);
-    /* For ACTION_KILL. Returns the number of processes that it has killed. */
+    /* For ACTION_KILL. Returns the node of the first process that it has killed, or NOBODY. */
     uint32_t (*kill)(void *context, world *w, const char *process);
     bool has_clients;                             /* a workload or processes make requests, too */
     bool has_functions;                           /* of the scenario, which can call faults_act() */

@@ -195,7 +195,8 @@ client_load *processes_load(processes *p);
  *
  * Each channel component receives DASIM_EXIT: it closes the descriptors of the process and releases
  * its file locks. Its mutexes stay locked unless they are robust, and so do the resources of a lock
- * service. Its children continue. A parent that waits for the process learns that it was killed. */
+ * service. Its children continue. A parent that waits for the process learns that it was killed.
+ * Returns the node of the first victim; NOBODY: there is none. */
 uint32_t processes_kill(const processes *p, world *w, const char *name);
 
 /* The remark about a kill that has found no process `name`. `names`: those of all nodes. The caller
@@ -208,6 +209,7 @@ typedef struct process_status {
     bool has_indication;   /* ... and one that it awaits or polls for has come */
     bool cycles;           /* see process_body */
     bool can_be_surprised; /* see FUTURE_SURPRISE */
+    bool repeats_life;     /* crashes find it at the same position again and again */
     bool is_of_round;      /* a short child of a server that forks in each of its rounds */
     uint8_t kill;          /* the `cause` for before_death() of a kill that will end it; 0: none */
     bool has_timeout;      /* WAITS: it has expired, but the node has not handled that yet */

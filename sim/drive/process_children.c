@@ -154,6 +154,11 @@ void process_crash(const processes *self, world *w, uint32_t id)
     process *p = &s->processes[id];
     p->since = world_now(w);
     p->cause = world_last_crash(w);
+    if (id < self->config.count && self->config.processes[id].on_recover && self->config.position) {
+        const uint64_t position = self->config.position(self->config.context, id);
+        p->equal_lives = position == p->crashed_in ? p->equal_lives + 1 : 0;
+        p->crashed_in = position;
+    }
     process_change(s, p, PHASE_DEAD, 0);
     self->config.dead(self->config.context, id);
 }
@@ -239,18 +244,20 @@ static void note_unknown_name(const processes *self, world *w, uint32_t node, co
 
 uint32_t processes_kill(const processes *self, world *w, const char *name)
 {
-    uint32_t killed = 0;
+    uint32_t node = NOBODY;
     bool is_known = false;
     for (uint32_t i = 0; i < self->count; i++) {
         if (has_name(self, i, name)) {
             is_known = true;
-            killed += send_kill(self, w, i, FUTURE_KILL);
+            if (send_kill(self, w, i, FUTURE_KILL) && node == NOBODY) {
+                node = process_node(self, process_state_of(self, w), i);
+            }
         }
     }
     if (!is_known) {
         note_unknown_name(self, w, self->config.processes[0].node, name);
     }
-    return killed;
+    return node;
 }
 
 uint64_t process_kill(const processes *self, world *w, uint32_t id, const operation *o)

@@ -260,6 +260,7 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
                             .has_indication = p->phase == PHASE_STOPPED && p->value == 1,
                             .cycles = process_cycles_for_ever(self, w, id),
                             .can_be_surprised = process_can_be_surprised(self, w, id),
+                            .repeats_life = process_repeats_life(p),
                             .is_of_round = process_is_of_round(p),
                             .kill = p->kill,
                             .has_timeout = p->until >= 0,

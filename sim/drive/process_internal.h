@@ -146,8 +146,18 @@ typedef struct process {
                             * still be answered. Until then, its slot is not free */
     uint32_t spins;        /* PREEMPT_PRIORITIES: steps since others had their turn */
     int64_t priority;      /* PREEMPT_PRIORITIES */
+    uint64_t crashed_in;   /* its position at its last crash */
+    uint64_t equal_lives;  /* crashes in a row at this position, after the first one */
     process_loop loop;
 } process;
+
+/* Crashes have found the process at the same position again and again. Its steps after the next
+ * restart only lead there once more, so they are no progress. */
+static inline bool process_repeats_life(const process *p)
+{
+    enum { EQUAL_LIVES = 8 };
+    return p->equal_lives >= EQUAL_LIVES;
+}
 
 /* What the processes of one node share. */
 typedef struct process_host {

@@ -323,6 +323,7 @@ static void end_process(descriptors *d, caller *c, const record *r)
         abandon(&g_array_index(d->improvised, improvised_lock, i).held, c, r);
     }
     map_clear(&c->uses);
+    c->has_ended = true;
     c->op = c->failed_op = 0;
     c->looks = c->last_request = c->ends_read = 0;
     note_leaving(d, NODE_BIT | c->node, r);
@@ -344,7 +345,8 @@ static void crash(descriptors *d, uint32_t node, const record *r)
     }
     for (guint i = 0; i < d->callers->len; i++) {
         caller *c = d->callers->pdata[i];
-        if (c->node == node) {
+        /* A child has the descriptors of its parent before its first call. */
+        if (c->node == node && (!c->has_ended || c->ends->len > 0)) {
             end_process(d, c, r);
         }
     }
@@ -741,6 +743,7 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
         end_process(d, c, r);
         return;
     }
+    c->has_ended = false;
     c->is_woken = (call->flags & DASIM_CALL_CANCEL) != 0;
     if (call->flags & DASIM_CALL_CANCEL) {
         return;

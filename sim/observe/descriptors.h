@@ -98,6 +98,7 @@ typedef struct caller {
     uint64_t last_answer;    /* the record of its last answer, ... */
     int32_t last_descriptor; /* ... and the descriptor of that call */
 
+    bool has_ended;        /* and has made no call since then */
     bool has_stepped;      /* the timer with its index has expired since the call */
     bool is_woken;         /* its wait for a condition has ended, but it needs the mutex again */
     int64_t listened_at;   /* its last call by which a request can arrive; 0: there was none */

@@ -98,6 +98,15 @@ bool progress_watch_sees_loop(const session *s)
     return is_endless;
 }
 
+/* Has the process only ended because its node is down, and is it no server? */
+static bool can_restart(const session *s, uint32_t process)
+{
+    const scenario *of = s->scenario;
+    return process < of->process_count && of->processes[process].on_recover &&
+           !scenario_process_serves(of, process) &&
+           session_awaits_recovery(s, scenario_process_node(of, process));
+}
+
 /* All clients that have not ended are meant to go on. A longer run would not end them, so it is not
  * needed for a verdict. `may_wait`: also if they wait for a service, and not only for a moment. */
 static bool only_servers_are_left(const session *s, bool may_wait)
@@ -114,7 +123,7 @@ static bool only_servers_are_left(const session *s, bool may_wait)
     for (uint32_t i = 0; only && i < session_process_count(s); i++) {
         process_status status;
         if (!process_status_of(s->processes, s->world, i, &status) ||
-            status.step == PROCESS_ENDED) {
+            (status.step == PROCESS_ENDED && !can_restart(s, i))) {
             continue;
         }
         const bool has_just_asked =
@@ -484,7 +493,7 @@ static int64_t last_wait(const session *s)
     for (uint32_t i = 0; i < count; i++) {
         process_status status;
         if (process_status_of(s->processes, s->world, i, &status) &&
-            status.step != PROCESS_CONTINUES) {
+            status.step != PROCESS_CONTINUES && !status.repeats_life) {
             last = MAX(last, status.since);
         }
     }

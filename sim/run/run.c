@@ -300,7 +300,8 @@ static bool run_experiment(execution *x, int64_t end)
 static int64_t end_of_work(const execution *x, bool ended_early)
 {
     int64_t duration = x->scenario->duration, now = world_now(x->session->world);
-    if (session_is_complete(x->session)) {
+    /* A blocked run can end while its clients are down, and thus seem to be complete. */
+    if (session_is_complete(x->session) && !(x->is_blocked && duration < 0)) {
         return MAX(x->completed_at, MIN(now, faults_last_request(x->session->faults)));
     }
     if (duration < 0) {

@@ -586,3 +586,24 @@ Test (explain_processes, readers_that_overlap_do_not_help_a_process_at_a_semapho
                  "process(0, function(p) p:wait(p:semaphore('s', 0)) end) } }",
                  "every_process_ends violated", true);
 }
+
+Test (explain_processes, an_action_of_a_process_comes_before_its_next_call) {
+    expect_words("return scenario { nodes = 2, run = mutex.coordinator { coordinator = 0 }, "
+                 "processes = { process(1, function(p) p:lock(0) act(crash(1)) p:unlock(0) end), "
+                 "process(0, function(p) p:sleep('10ms') p:lock(0) p:unlock(0) end) } }",
+                 "while it held resource 0", true);
+}
+
+Test (explain_processes, last_is_the_node_of_a_killed_process) {
+    expect_words("return scenario { nodes = 2, run = channel.mailbox {}, processes = { "
+                 "process(0, function(p) p:sleep('1s') p:note('has survived') end), "
+                 "process(1, { name = 'worker' }, function(p) p:sleep('1s') end) }, faults = { "
+                 "at('1ms', slow(0, '1us')), at('5ms', kill('worker'), crash(last())) } }",
+                 "has survived", true);
+}
+
+Test (explain_processes, serving_is_no_advice_for_a_paused_node) {
+    expect_words("return scenario { nodes = 1, run = channel.mailbox {}, faults = { "
+                 "at('5ms', pause(0)) }, processes = { process(0, function(p) p:receive() end) } }",
+                 "p:serve()", false);
+}

@@ -1,0 +1,54 @@
+/* Clients and processes on nodes that crash again and again. */
+#include "explanations.h"
+
+#define RESTARTS(period, body)                                                                     \
+    "return scenario { nodes = 1, run = channel.mailbox {}, events = 100000, "                     \
+    "faults = { every('" period "', crash(0, { lasts = '1ms' })) }, "                              \
+    "processes = { process(0, { on_recover = true }, function(p) " body " end) } }"
+
+Test (restarts, that_lead_to_the_same_position_are_no_progress) {
+    expect_words(RESTARTS("5ms", "p:sleep('10ms')"), "every_process_ends inconclusive", true);
+    expect_words(RESTARTS("5ms", "p:sleep('10ms')"), "only faults repeat", true);
+    expect_words(RESTARTS("1s", "p:send(0, 'x') p:receive() p:receive()"), "only faults repeat",
+                 true);
+}
+
+Test (restarts, are_progress_if_the_process_continues_its_work) {
+    expect_words("local done = 0 " RESTARTS("5ms", "while done < 3000 do p:send(0, 'x') "
+                                                   "p:sleep('3ms') done = done + 1 end"),
+                 "every_process_ends holds", true);
+}
+
+#define ECHO(options, keys)                                                                        \
+    "return scenario { nodes = 3, run = channel.mailbox {}, " keys ", processes = { "              \
+    "process(0, { name = 'server', " options " }, function(p) p:serve() "                          \
+    "while true do local text, from = p:receive() p:send(from, text) end end), "                   \
+    "process(1, function(p) p:sleep('10ms') p:send(0, 'x') p:receive() end) } }"
+#define OUTAGES "faults = { every('1s', crash(0, { lasts = '10ms' }), { from = '5ms' }) }"
+
+Test (restarts, do_not_hide_the_crash_that_has_lost_the_request) {
+    const char *cause = "possible cause: node 0 crashed at 5.00 ms, and the MAIL";
+    expect_words(ECHO("", OUTAGES), cause, true);
+    expect_words(ECHO("", OUTAGES), "from 11.0 ms on, it cannot continue", true);
+    expect_words(ECHO("on_recover = true", "duration = '9.5s', " OUTAGES), cause, true);
+}
+
+Test (restarts, are_no_cause_of_a_wait_that_was_hopeless_before) {
+    expect_words(ECHO("", "faults = { at('5ms', kill('server')), "
+                          "at('50s', crash(2, { lasts = '10ms' })) }"),
+                 "possible cause: server was killed at 5.00 ms", true);
+}
+
+Test (restarts, of_an_endless_every_are_awaited_by_a_client_with_work) {
+    expect_words("return scenario { nodes = 2, run = mutex.ricart_agrawala {}, duration = '60s', "
+                 "workload = lock_clients { clients = { 1 }, think = '50ms', entries = 100 }, "
+                 "faults = { every('1s', crash(1)), every('1s', recover(1), { from = '1.5s' }) } }",
+                 "100 completed", true);
+}
+
+Test (restarts, of_a_blocked_client_count_with_all_their_messages) {
+    expect_words("return scenario { nodes = 2, run = mutex.coordinator { coordinator = 0 }, "
+                 "faults = { at(0, crash(0)), every('1s', crash(1, { lasts = '10ms' })) }, "
+                 "workload = lock_clients { clients = { 1 }, think = '1ms', entries = 5 } }",
+                 "REQUEST 2,000", true);
+}
