@@ -95,3 +95,12 @@ const dasim_param *param_next_needed(const dasim_param *all, const char **needs)
     }
     return all;
 }
+
+bool algorithm_has_coordinator(const dasim_algorithm *a)
+{
+    bool has = false;
+    for (const dasim_param *p = a->params; p && p->name; p++) {
+        has |= strcmp(p->name, "coordinator") == 0;
+    }
+    return has && algorithm_provides(a, DASIM_MUTEX);
+}

@@ -184,7 +184,7 @@ static void append_costs(GString *text, const dasim_algorithm *a)
     g_string_append_printf(text,
                            "\nCosts (n %s, message delay T, time in the critical section E, "
                            "H(n) = 1 + 1/2 + ... + 1/n)\n",
-                           cost_has_coordinator(a) ? "clients" : "nodes");
+                           algorithm_has_coordinator(a) ? "clients" : "nodes");
     int width = 24;
     for (const dasim_cost *c = declared; c->metric; c++) {
         width = MAX(width, (int)strlen(c->metric));
@@ -194,7 +194,7 @@ static void append_costs(GString *text, const dasim_algorithm *a)
                                formula_needs_square(c->formula) ? ", if n is a square number" : "");
     }
     append_conditions(text, a);
-    if (cost_has_coordinator(a)) {
+    if (algorithm_has_coordinator(a)) {
         g_string_append(text, "  Each client has its own node, and the coordinator is an "
                               "additional one: n + 1 nodes.\n");
     } else if (is_lock) {

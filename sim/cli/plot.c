@@ -192,6 +192,31 @@ static void draw_plots(plot_job *job, const GPtrArray *plots)
     }
 }
 
+/* A database has no formulas, so they come from the modules that dasim finds now. */
+static void warn_of_other_modules(catalogue *modules, const analysis *a)
+{
+    GHashTable *named = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < a->cells->len; i++) {
+        const analysis_cell *c = a->cells->pdata[i];
+        const bool is_loaded = c->algorithm && catalogue_file(modules, c->algorithm);
+        if (!is_loaded || g_hash_table_contains(named, c->algorithm) ||
+            catalogue_load(modules, c->algorithm, NULL)->costs == NULL ||
+            plot_has_module_of(modules, c)) {
+            continue;
+        }
+        g_hash_table_add(named, c->algorithm);
+        if (catalogue_is_from_elsewhere(modules, c->algorithm)) {
+            complain("the module %s has changed, so its earlier runs get no published costs",
+                     c->algorithm);
+        } else {
+            complain("the published costs are those of dasim's %s, but another build has "
+                     "run. " PLUGIN_PATH_HINT,
+                     c->algorithm);
+        }
+    }
+    g_hash_table_destroy(named);
+}
+
 static void draw_all(plot_job *job, const analysis *a, const GArray *shares)
 {
     GError *error = NULL;
@@ -214,6 +239,7 @@ static void draw_all(plot_job *job, const analysis *a, const GArray *shares)
         g_error_free(error);
         job->status = EXIT_USAGE;
     } else {
+        warn_of_other_modules(modules, a);
         draw_plots(job, plots);
     }
     if (plots) {

@@ -323,7 +323,7 @@ static progress measure_point(const experiment *e, const cost_method *m, cost_ro
 /* The coordinator of a lock is an additional node, see locks.c. */
 static bool has_room_for(const dasim_algorithm *a, uint32_t n)
 {
-    return a->nodes_max == 0 || n + cost_has_coordinator(a) <= a->nodes_max;
+    return a->nodes_max == 0 || n + algorithm_has_coordinator(a) <= a->nodes_max;
 }
 
 /* If a measurement is below its formula, notes the conventions that can explain it. */
@@ -336,7 +336,7 @@ static void explain_low_costs(const experiment *e, cost_row *row)
     }
     row->has_free_messages = is_low && e->traffic->has_self_messages;
     row->may_have_coordinator = is_low && algorithm_provides(e->algorithm, DASIM_MUTEX) &&
-                                !cost_has_param(e->algorithm, "coordinator") &&
+                                !algorithm_has_coordinator(e->algorithm) &&
                                 !e->traffic->lacks_centre;
 }
 
@@ -370,6 +370,7 @@ static progress measure_row(const experiment *e, const cost_method *m, cost_row 
         state = measure_point(e, m, row, nodes[i], value);
     }
     row->lacks_unit = lacks_unit(f, row);
+    row->has_late_timers = e->traffic->has_late_timers && !row->is_time && row->points->len > 0;
     formula_free(f);
     explain_low_costs(e, row);
     if (row->points->len == 0 && row->error == NULL) {

@@ -36,14 +36,15 @@ typedef struct cost_point {
 /* The measurements of one formula. */
 typedef struct cost_row {
     const dasim_cost *cost;
-    const char *load;   /* "idle", "saturated"; NULL if the metric does not depend on the load */
-    bool is_time;       /* in ns; else a count */
-    GArray *points;     /* cost_point, ascending by n */
-    char *error;        /* why it could not be measured; else NULL */
-    bool has_one_order; /* the formula is about all orders of a ring, but only one was tried */
-    bool omits_overlap; /* the formula is also about operations that overlap, but none did */
-    bool holds;         /* no point is wrong or failed */
-    bool lacks_unit;    /* a time that was not met has a term without T or E */
+    const char *load;     /* "idle", "saturated"; NULL if the metric does not depend on the load */
+    bool is_time;         /* in ns; else a count */
+    GArray *points;       /* cost_point, ascending by n */
+    char *error;          /* why it could not be measured; else NULL */
+    bool has_one_order;   /* the formula is about all orders of a ring, but only one was tried */
+    bool omits_overlap;   /* the formula is also about operations that overlap, but none did */
+    bool has_late_timers; /* they can send messages that belong to an earlier entry of a lock */
+    bool holds;           /* no point is wrong or failed */
+    bool lacks_unit;      /* a time that was not met has a term without T or E */
     /* Possible reasons why a wrong point is below the formula: */
     bool has_free_messages;    /* nodes have sent messages to themselves */
     bool may_have_coordinator; /* one node of a lock has sent or received every message */
@@ -61,9 +62,6 @@ typedef struct complexity {
 /* The default numbers of nodes, from 2 to 64. */
 extern const uint32_t complexity_nodes[];
 extern const size_t complexity_nodes_count;
-
-/* Is it a lock whose formulas count n clients, and a coordinator on an additional node? */
-bool cost_has_coordinator(const dasim_algorithm *a);
 
 /* Measures an algorithm. `nodes`: `count` numbers of nodes, ascending, 2 or more. Returns NULL and
  * an error if the module cannot be loaded or a formula is invalid; NULL without an error soon after

@@ -25,20 +25,15 @@ static guint count_values(const cost_row *row, bool are_positive)
     return count;
 }
 
-/* Points with bars for the interval of a mean. `number`: of the series in its panel, from 1. */
-static void append_series(const complexity *c, const cost_row *row, guint number, GString *script)
+/* Points with bars for the interval of a mean. `number`: of the series in its panel, from 1.
+ * `line`: of its first point in the data, whose head is line 0. */
+static void append_series(const cost_row *row, guint number, guint line, GString *script)
 {
-    const char *when = row->cost->when, *load = row->load ? row->load : "-";
-    GString *rows = g_string_new("is("), *title = g_string_new(NULL);
-    const char *const values[] = {c->algorithm->name, row->cost->metric, when, load};
-    for (size_t i = 0; i < G_N_ELEMENTS(values); i++) {
-        g_string_append(rows, i > 0 ? ", " : "");
-        append_gnuplot_string(rows, values[i]);
-    }
-    g_string_append_c(rows, ')');
-    g_string_printf(title, "%s, %s", row->cost->metric, when);
+    GString *rows = g_string_new(NULL), *title = g_string_new(NULL);
+    g_string_printf(rows, "is(%u, %u)", line, line + row->points->len - 1);
+    g_string_printf(title, "%s, %s", row->cost->metric, row->cost->when);
     if (row->load && cost_is_of_each(row->cost)) {
-        g_string_append_printf(title, ", %s", load);
+        g_string_append_printf(title, ", %s", row->load);
     }
     g_string_append_printf(title, ": %s%s", row->cost->formula,
                            count_values(row, false) > 0 ? " (0 is not drawn)" : "");
@@ -60,7 +55,8 @@ static void append_series(const complexity *c, const cost_row *row, guint number
     g_string_free(rows, TRUE);
 }
 
-static void append_panel(const complexity *c, bool is_time, GString *script)
+/* `line`: see append_series(). Returns that of the next algorithm. */
+static guint append_panel(const complexity *c, bool is_time, guint line, GString *script)
 {
     guint number = 0, positive = 0;
     GString *series = g_string_new(NULL);
@@ -69,9 +65,10 @@ static void append_panel(const complexity *c, bool is_time, GString *script)
     for (guint i = 0; i < c->rows->len; i++) {
         const cost_row *row = c->rows->pdata[i];
         if (row->is_time == is_time && row->points->len > 0) {
-            append_series(c, row, ++number, series);
+            append_series(row, ++number, line, series);
             positive += count_values(row, true);
         }
+        line += row->points->len;
     }
     if (number > 0) { /* without any value, gnuplot finds no ranges */
         g_string_append_printf(script, "plot%s%s\n", positive > 0 ? "" : " [2:64] [1:2]",
@@ -80,6 +77,7 @@ static void append_panel(const complexity *c, bool is_time, GString *script)
         g_string_append(script, "set multiplot next\n");
     }
     g_string_free(series, TRUE);
+    return line;
 }
 
 void complexity_append_figure(const GPtrArray *all, const char *data, GString *settings,
@@ -99,20 +97,20 @@ void complexity_append_figure(const GPtrArray *all, const char *data, GString *s
         script,
         "\n# Points are measured, dashed lines are the published formulas.\n"
         "set datafile separator tab\n"
-        "is(algorithm, metric, when, load) = strcol(1) eq algorithm && strcol(2) eq metric && \\\n"
-        "  strcol(3) eq when && strcol(4) eq load && strcol(12) ne 'FAILED'\n"
-        "set logscale xy 2\nset format y '%%g'\nset label 'nodes' at graph 1,0 right offset "
+        "set datafile columnheaders\n"
+        "is(first, last) = column(0) + 1 >= first && column(0) < last && strcol(12) ne 'FAILED'\n"
+        "set logscale xy 2\nset format y '%%g'\nset label 'n' at graph 1,0 right offset "
         "character -0.5,0.7\n"
         "set xrange [1.8:*]\nset offsets graph 0.05, graph 0.05, graph 0.1, graph 0.05\n"
         "set key outside bottom center vertical Left reverse maxcols 1 samplen 1.5\n"
         "set multiplot layout %u,2 \\\n"
         "  title 'Points are measured, dashed lines are the published formulas.' font face(1, 0)\n",
         MAX(panels, 1));
-    for (guint i = 0; i < all->len; i++) {
+    for (guint i = 0, line = 1; i < all->len; i++) {
         const complexity *c = all->pdata[i];
         if (c->rows->len > 0) {
-            append_panel(c, false, script);
-            append_panel(c, true, script);
+            append_panel(c, false, line, script);
+            line = append_panel(c, true, line, script);
         }
     }
     g_string_append(script, "unset multiplot\n");

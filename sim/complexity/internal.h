@@ -27,6 +27,7 @@ typedef struct traffic {
     bool lacks_centre;      /* in some run, no node was the sender or receiver of every message */
     bool has_two_holders;   /* mutual_exclusion was violated */
     bool has_draws;         /* it has called dasim_random(), so equal runs can differ */
+    bool has_late_timers;   /* a lock still had a timer after the last entry of a run */
 } traffic;
 
 /* The measurement of one formula. */
@@ -89,7 +90,6 @@ cost_sample cost_sample_of(int64_t sum, int64_t count);
 
 /* Is the formula about each single operation ("always", "best", "worst"), and not about a mean? */
 bool cost_is_of_each(const dasim_cost *cost);
-bool cost_has_param(const dasim_algorithm *a, const char *name);
 /* "mutex.raymond { PARAMS }", for a scenario. */
 char *cost_component(const experiment *e, const char *params);
 /* The text of a scenario with this component on n nodes, links with the delay T, and other keys. */

@@ -17,11 +17,6 @@ enum {
 
 enum { ALL_CLIENTS = 0 };
 
-bool cost_has_coordinator(const dasim_algorithm *a)
-{
-    return algorithm_provides(a, DASIM_MUTEX) && cost_has_param(a, "coordinator");
-}
-
 /* A saturated run has fixed delays and no think time, so a round needs only one run. */
 static uint64_t runs_of(const experiment *e, uint32_t n)
 {
@@ -33,7 +28,7 @@ static uint64_t runs_of(const experiment *e, uint32_t n)
  * the one with this index make requests; ALL_CLIENTS: all do. */
 static char *scenario_start(const experiment *e, uint32_t n, uint32_t partner)
 {
-    bool has_coordinator = cost_has_coordinator(e->algorithm);
+    bool has_coordinator = algorithm_has_coordinator(e->algorithm);
     GString *clients = g_string_new(NULL);
     bool has_list = has_coordinator || partner != ALL_CLIENTS;
     for (uint32_t i = 0; has_list && i < n; i++) {
@@ -64,6 +59,9 @@ static bool run_entries(const experiment *e, const char *text, uint64_t seed, co
                                  " of %" G_GUINT64_FORMAT " entries",
                                  run->result->metrics->entries, entries);
         measured_run_clear(run);
+    }
+    for (uint32_t i = 0; *error == NULL && entries > 0 && i < run->scenario->world.nodes; i++) {
+        e->traffic->has_late_timers |= world_has_armed_timer(run->result->world, i, 0);
     }
     return *error == NULL;
 }

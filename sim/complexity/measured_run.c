@@ -38,16 +38,6 @@ bool cost_is_of_each(const dasim_cost *cost)
     return g_strv_contains((const char *const[]){"always", "best", "worst", NULL}, cost->when);
 }
 
-bool cost_has_param(const dasim_algorithm *a, const char *name)
-{
-    for (const dasim_param *p = a->params; p && p->name; p++) {
-        if (strcmp(p->name, name) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 char *cost_component(const experiment *e, const char *params)
 {
     return g_strdup_printf("%s.%s { %s }", e->algorithm->provides, e->algorithm->name, params);

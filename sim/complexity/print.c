@@ -110,6 +110,11 @@ static void append_row(const cost_row *row, GString *text)
         g_string_append(text, "  measured only with clients that already wait long before the "
                               "release; after a later request,\n  the delay can be different\n");
     }
+    if (row->has_late_timers) {
+        g_string_append(text, "  timers were pending after the last entry. If they send messages, "
+                              "these count for a later entry\n  or not at all, and the result can "
+                              "be wrong; compare it with a long `dasim run`\n");
+    }
     if (row->has_one_order) {
         g_string_append(text, "  only one order of the ring was tried; for others, the module must "
                               "use dasim_ring_node()\n");

@@ -40,6 +40,11 @@ typedef struct plot_choice {
     const plot_paper *paper;  /* NULL: plot_papers[0] */
 } plot_choice;
 
+/* Is the module that `modules` has loaded for the algorithm of the cell the file that has run? If
+ * not, a module of the user gets no published costs. One of dasim does, because its file changes
+ * with the compiler. */
+bool plot_has_module_of(catalogue *modules, const analysis_cell *c);
+
 #define PLOT_ERROR (plot_error_quark())
 typedef enum plot_error {
     PLOT_ERROR_CHOICE, /* the choice does not fit the sweep */

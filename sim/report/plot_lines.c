@@ -107,10 +107,26 @@ typedef struct published {
     GString *rows;
 } published;
 
-/* Rows of x and the value of the formula. Returns their number. */
-static guint append_formula(const plot_frame *f, const plot_series *series, const dasim_cost *cost,
-                            GString *rows, bounds *b)
+bool plot_has_module_of(catalogue *modules, const analysis_cell *c)
 {
+    const char *file = catalogue_file(modules, c->algorithm);
+    char *contents;
+    gsize size;
+    if (file == NULL || c->builds == NULL || !g_file_get_contents(file, &contents, &size, NULL)) {
+        return false;
+    }
+    char digits[33];
+    digest_text(digest_of(contents, size), digits);
+    g_free(contents);
+    return strstr(c->builds, digits) != NULL;
+}
+
+/* Rows of x and the value of the formula. Returns their number. */
+static guint append_formula(const plot_frame *f, const plot_series *series,
+                            const dasim_algorithm *a, const dasim_cost *cost, GString *rows,
+                            bounds *b)
+{
+    const bool is_of_user = catalogue_is_from_elsewhere(f->choice->modules, series->algorithm);
     bool is_saturated = strcmp(cost->when, "saturated") == 0;
     bool is_isolated = strcmp(cost->when, "isolated") == 0;
     formula *parsed = formula_new(cost->formula, NULL);
@@ -127,8 +143,10 @@ static guint append_formula(const plot_frame *f, const plot_series *series, cons
         /* A client that waits for one of its resources does not compete for the others. */
         applies &= !is_saturated || c->together == 1;
         applies &= c->has_defaults; /* with other parameters, it can be another algorithm */
-        applies &= formula_applies(cost->formula, c->nodes);
-        if (applies && c->nodes > 0 && formula_value(parsed, c->nodes, 1, 0, &value, NULL)) {
+        applies &= !is_of_user || plot_has_module_of(f->choice->modules, c);
+        const int64_t n = (int64_t)c->nodes - algorithm_has_coordinator(a);
+        applies &= formula_applies(cost->formula, n);
+        if (applies && n > 0 && formula_value(parsed, n, 1, 0, &value, NULL)) {
             value *= c->together; /* formulas are for one resource */
             plot_append(rows, point->x);
             g_string_append_c(rows, ' ');
@@ -162,7 +180,7 @@ static GArray *published_costs(const plot_frame *f, const analysis_metric *m, bo
         for (const dasim_cost *cost = a ? a->costs : NULL; cost && cost->metric; cost++) {
             published line = {i + 1, cost->when, g_string_new(NULL)};
             bounds wider = *b;
-            if (fits(f, cost, m) && append_formula(f, series, cost, line.rows, &wider) > 1) {
+            if (fits(f, cost, m) && append_formula(f, series, a, cost, line.rows, &wider) > 1) {
                 *b = wider;
                 g_array_append_val(all, line);
             } else {

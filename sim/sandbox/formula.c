@@ -54,15 +54,27 @@ void formula_free(formula *f)
     }
 }
 
-bool formula_needs_square(const char *text)
+/* `text` has no spaces. Further digits would make another exponent. */
+static bool has_root(const char *text, const char *root)
 {
-    static const char root[] = "n^0.5";
     for (const char *at = strstr(text, root); at; at = strstr(at + 1, root)) {
         if (!g_ascii_isdigit(at[strlen(root) + strspn(at + strlen(root), "0")])) {
             return true;
         }
     }
     return false;
+}
+
+bool formula_needs_square(const char *text)
+{
+    GString *dense = g_string_new(NULL);
+    for (; *text; text++) {
+        g_string_append_len(dense, text, *text != ' ');
+    }
+    const bool needs = has_root(dense->str, "n^0.5") || has_root(dense->str, "n^.5") ||
+                       has_root(dense->str, "n^(1/2)") || has_root(dense->str, "sqrt(n)");
+    g_string_free(dense, TRUE);
+    return needs;
 }
 
 bool formula_applies(const char *text, int64_t n)

@@ -26,6 +26,9 @@ Test (formula, has_n_t_e_and_the_harmonic_numbers) {
 Test (formula, only_a_square_root_needs_a_square_number) {
     cr_expect_not(formula_applies("6*(n^0.5-1)", 8));
     cr_expect_not(formula_applies("n^0.55+n^0.50", 8));
+    cr_expect_not(formula_applies("n ^ .5", 8));
+    cr_expect_not(formula_applies("n^(1/2)", 8));
+    cr_expect_not(formula_applies("math.sqrt(n)", 8));
     cr_expect(formula_applies("7*n^0.55", 8));
     cr_expect(formula_applies("7*n^0.505", 8));
 }
