@@ -201,13 +201,16 @@ static void append_costs(GString *text, const dasim_algorithm *a)
         g_string_append(text, "  Each node has one client.\n");
     }
     if (is_lock && !g_str_has_prefix(declared->metric, "probes")) {
-        g_string_append(text, "  All clients request the same resource, and do not share it.\n");
+        g_string_append(text, "  There is one resource, and the clients do not share it.\n");
     }
     g_string_append(text, "  All delays are equal and shuffle_ties is off; "
                           "otherwise costs can differ.\n");
     if (a->params && a->params->name) {
         g_string_append(text, "  Parameters have their defaults, unless a line names them; "
                               "other values can cost more or less.\n");
+    }
+    if (a->uses && a->uses->service) {
+        g_string_append(text, "  The messages of a service that it uses are additional.\n");
     }
     g_string_append(text, "  A message from a node to itself costs nothing.");
     g_string_append(text, is_lock ? " The means of a run can therefore be lower,\n"

@@ -308,8 +308,10 @@ static void count_agreement(metrics *m, int64_t now)
     if (now <= m->agreed_at) {
         return;
     }
-    if (m->disagreed_at >= m->warm_up && m->disagreed_at < m->agreed_at) {
+    if (m->disagreed_at >= 0 && m->disagreed_at < m->agreed_at) {
         measured_work_completed(m, m->disagreed_at, m->agreed_at);
+    }
+    if (m->disagreed_at >= m->warm_up && m->disagreed_at < m->agreed_at) {
         histogram_add(m->agreeing, m->agreed_at - m->disagreed_at);
         censored_times_note(m, TIME_TO_AGREE, m->disagreed_at, m->agreed_at);
     } else if (m->disagreed_at >= 0 && m->disagreed_at < m->warm_up) {

@@ -159,7 +159,7 @@ bool analysis_quantile(const analysis_values *v, int index, estimate *e);
 
 /* Appends a paragraph if two cells differ only as "1s" and "1000ms" do. */
 void analysis_explain_equal_cells(const analysis *a, GString *out);
-/* The number of runs that ended during a time that `m` measures, so its values lack that time. */
+/* The number of runs that ended during a time that `m` measures, or an election that it counts. */
 uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m);
 /* The number of runs in which such a time is censored (observe/censored_times.h). */
 uint64_t analysis_censored(const analysis_cell *c, const analysis_metric *m);

@@ -134,7 +134,9 @@ static guint find_seed(const GArray *seeds, uint64_t seed, guint *from)
 
 uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m)
 {
-    return g_str_equal(m->kind->name, "time_to_agree_ns")     ? c->not_agreed
+    const bool is_of_election = g_str_equal(m->kind->name, "time_to_agree_ns") ||
+                                g_str_equal(m->kind->name, "leaders_declared");
+    return is_of_election                                     ? c->not_agreed
            : g_str_equal(m->kind->name, "time_to_recover_ns") ? c->not_recovered
                                                               : 0;
 }

@@ -141,7 +141,7 @@ static guint append_formula(const plot_frame *f, const plot_series *series,
         bool applies = f->is_over_nodes || !(is_saturated || is_isolated) ||
                        (is_saturated ? i < third : i + third >= count);
         /* A client that waits for one of its resources does not compete for the others. */
-        applies &= !is_saturated || c->together == 1;
+        applies &= is_saturated ? c->together == 1 : c->together > 0;
         applies &= c->has_defaults; /* with other parameters, it can be another algorithm */
         applies &= !is_of_user || plot_has_module_of(f->choice->modules, c);
         const int64_t n = (int64_t)c->nodes - algorithm_has_coordinator(a);

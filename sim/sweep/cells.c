@@ -285,7 +285,7 @@ static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GErro
     facts->liveness = property_names(s, is_own_liveness);
     facts->replaced = property_names(s, property_replaces);
     facts->nodes = s->world.nodes;
-    facts->together = MAX(s->world.together, 1);
+    facts->together = s->world.together <= 1 ? 1 : s->process_count > 0 ? 0 : s->world.together;
     facts->serves_all_seeds = s->serves_all_seeds;
     for (guint i = 0; i < s->params->len; i++) {
         const scenario_param *from = &g_array_index(s->params, scenario_param, i);
@@ -304,7 +304,7 @@ static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GErro
     for (uint32_t i = 0; fine && i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->stack[i].algorithm;
         cell_module m = {.service = g_strdup(a->provides), .algorithm = g_strdup(a->name)};
-        m.has_defaults = has_defaults(&s->stack[i]);
+        m.has_defaults = has_defaults(&s->stack[i]) && s->world.stack[i].given == 0;
         if (s->stack[i].file[0]) {
             fine = module_digest(l, s->stack[i].file, &m.digest, error);
         } else { /* an algorithm of the scenario */

@@ -18,7 +18,8 @@ typedef struct cell_parameter {
 typedef struct cell_module {
     char *service, *algorithm;
     digest_value digest; /* of the module's file */
-    bool has_defaults;   /* all its parameters have their defaults, except the IDs of nodes */
+    /* Its parameters have their defaults, except IDs of nodes; it uses no optional service. */
+    bool has_defaults;
 } cell_module;
 
 /* "0.1.0+1a2b3c4d": the version of dasim, and a checksum of the sources that determine results. */
@@ -33,7 +34,8 @@ typedef struct cell_facts {
     char *liveness; /* names of the scenario's own liveness properties, each before a space */
     char *replaced; /* the same for its properties that replace one of dasim */
     uint32_t nodes;
-    uint32_t together;     /* resources that a client acquires for one entry; 1 or more */
+    /* Resources that a client acquires for one entry; 0: several, but each counts as an entry. */
+    uint32_t together;
     bool serves_all_seeds; /* as in script/scenario.h */
     GArray *parameters;    /* cell_parameter, in the order of the scenario */
     GArray *modules;       /* cell_module, bottom first */

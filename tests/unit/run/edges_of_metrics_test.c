@@ -249,3 +249,12 @@ Test (edges_of_metrics, a_write_has_no_cost_if_its_messages_follow_from_the_warm
     cr_expect_eq(metric_of(text, 1, "messages_per_write"), -1);
     g_free(text);
 }
+
+Test (edges_of_metrics, a_leader_counts_if_its_election_outlasts_warm_up_and_duration) {
+    outcome o = perform("return scenario { nodes = 3, run = election.chang_roberts {}, "
+                        "links = { latency = '100ms', fifo = true }, warm_up = '50ms', "
+                        "duration = '300ms', faults = { at('10ms', elect(0)) } }",
+                        1, NULL);
+    cr_expect_eq(o.result->metrics->leaders, 1);
+    outcome_clear(&o);
+}
