@@ -422,9 +422,10 @@ static void name_noted_fault(const process_graph *g, reason_notes *notes, GStrin
 static const process *mark_stuck_before_death(process_graph *g, bool loops_can_end)
 {
     g->loops_can_end = loops_can_end;
+    g->kills_come = true;
     mark_stuck_servers(g);
     process_graph_reduce(g, false);
-    g->loops_can_end = false;
+    g->loops_can_end = g->kills_come = false;
     mark_stuck(g);
     process_graph_date(g);
     for (guint i = 0; i < g->processes->len; i++) {

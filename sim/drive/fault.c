@@ -664,8 +664,7 @@ static void note_next_recovery(void *context, int64_t at, uint32_t node, uint64_
     for (uint32_t i = 0; alarm_kind_of(data) == ALARM_FAULT && i < f->config.fault_count; i++) {
         const fault *t = &f->config.faults[i];
         if (f->numbers[i] == data && t->trigger == TRIGGER_EVERY && is_endless(t) &&
-            t->action.kind == ACTION_RECOVER && fault_is_needed(f, &t->action) &&
-            (f->config.stop_before == 0 || at < f->config.stop_before)) {
+            t->action.kind == ACTION_RECOVER && fault_is_needed(f, &t->action)) {
             next->at = MAX(next->at, at);
         }
     }
@@ -762,6 +761,20 @@ bool faults_follow(const faults *f, int64_t from, int64_t recently)
         all_up = world_is_up(f->world, node);
     }
     return follow || (!all_up && last_end(f) > from);
+}
+
+bool faults_can_restart(const faults *f, uint32_t node)
+{
+    bool can = false;
+    for (uint32_t i = 0; i < f->config.fault_count && !can; i++) {
+        const fault *t = &f->config.faults[i];
+        const action *a = &t->action;
+        const bool acts = f->config.on_can_act || (a->kind == ACTION_CALL && action_can_act(f, a));
+        can =
+            t->trigger == TRIGGER_EVERY && fault_state_of(f, f->world)->progress[i].is_left_out &&
+            (acts || (a->kind == ACTION_CRASH && action_has_end(a) && target_can_be(a->who, node)));
+    }
+    return can;
 }
 
 uint64_t faults_awaited(const faults *f)

@@ -267,6 +267,9 @@ int faults_request_line(const faults *f, const record *request);
  * node that is down? A repeated fault counts only before its first time. So does a when() or a
  * rule, if a record has matched its pattern after the time `recently`. */
 bool faults_follow(const faults *f, int64_t from, int64_t recently);
+/* After faults_stop(): could a further repetition of a fault restart this node, itself or by a
+ * function that calls act()? */
+bool faults_can_restart(const faults *f, uint32_t node);
 /* Does a fault of the scenario begin at a given time in (from, until]? Repairs do not count, nor
  * does a call() that only watches. */
 bool faults_begin_between(const faults *f, int64_t from, int64_t until);

@@ -209,6 +209,7 @@ typedef struct process_status {
     bool has_indication;   /* ... and one that it awaits or polls for has come */
     bool cycles;           /* see process_body */
     bool can_be_surprised; /* see FUTURE_SURPRISE */
+    bool has_crashed;      /* only with `on_recover` */
     bool repeats_life;     /* crashes find it at the same position again and again */
     bool is_of_round;      /* a short child of a server that forks in each of its rounds */
     uint8_t kill;          /* the `cause` for before_death() of a kill that will end it; 0: none */

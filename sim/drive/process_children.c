@@ -148,16 +148,31 @@ void process_end(const processes *self, world *w, uint32_t id, uint32_t status)
     }
 }
 
+/* A position takes long to compute, so only some lives have one. */
+static void end_life(const processes *self, uint32_t id, process_lives *lives)
+{
+    enum { LIVES_PER_POSITION = 8 };
+    lives->crashes++;
+    lives->equal = lives->answers == lives->last_answers ? lives->equal + 1 : 0;
+    lives->last_answers = lives->answers;
+    lives->answers = 0;
+    if (lives->equal == 0) {
+        lives->repeat = lives->position = 0;
+    } else if (lives->equal % LIVES_PER_POSITION == 0 && self->config.position) {
+        const uint64_t position = self->config.position(self->config.context, id);
+        lives->repeat = position == lives->position;
+        lives->position = position;
+    }
+}
+
 void process_crash(const processes *self, world *w, uint32_t id)
 {
     process_state *s = process_state_of(self, w);
     process *p = &s->processes[id];
     p->since = world_now(w);
     p->cause = world_last_crash(w);
-    if (id < self->config.count && self->config.processes[id].on_recover && self->config.position) {
-        const uint64_t position = self->config.position(self->config.context, id);
-        p->equal_lives = position == p->crashed_in ? p->equal_lives + 1 : 0;
-        p->crashed_in = position;
+    if (process_restarts(self, id)) {
+        end_life(self, id, &p->lives);
     }
     process_change(s, p, PHASE_DEAD, 0);
     self->config.dead(self->config.context, id);

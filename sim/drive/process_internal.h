@@ -112,6 +112,17 @@ typedef struct process_loop {
     uint32_t misses; /* ... and how many have done so, with only sleeps between them; at most 2 */
 } process_loop;
 
+/* Of a process with `on_recover`. Each crash ends a life. */
+typedef struct process_lives {
+    uint64_t crashes;
+    uint64_t answers, last_answers; /* hashes of all answers in this life, and in the last one */
+    uint64_t equal;                 /* lives in a row with the answers of the one before */
+    uint64_t position;              /* at the end of one of them */
+    /* Its steps only lead to the position at which crashes have found it again and again, so they
+     * are no progress. */
+    uint64_t repeat;
+} process_lives;
+
 typedef struct process {
     uint64_t draws;    /* n of its random draws */
     uint64_t value;    /* READY: the answer; WAITING with an ASK: its place in the queue;
@@ -146,18 +157,9 @@ typedef struct process {
                             * still be answered. Until then, its slot is not free */
     uint32_t spins;        /* PREEMPT_PRIORITIES: steps since others had their turn */
     int64_t priority;      /* PREEMPT_PRIORITIES */
-    uint64_t crashed_in;   /* its position at its last crash */
-    uint64_t equal_lives;  /* crashes in a row at this position, after the first one */
+    process_lives lives;
     process_loop loop;
 } process;
-
-/* Crashes have found the process at the same position again and again. Its steps after the next
- * restart only lead there once more, so they are no progress. */
-static inline bool process_repeats_life(const process *p)
-{
-    enum { EQUAL_LIVES = 8 };
-    return p->equal_lives >= EQUAL_LIVES;
-}
 
 /* What the processes of one node share. */
 typedef struct process_host {
@@ -386,5 +388,10 @@ void process_crash_locks(const processes *self, world *w, uint32_t node);
 uint32_t process_in_front(const processes *self, const world *w, uint32_t id, uint32_t resource);
 /* Records what the process holds, because from now on it is not the only one of its node. */
 void process_record_held(const processes *self, world *w, uint32_t id);
+
+static inline bool process_restarts(const processes *self, uint32_t id)
+{
+    return id < self->config.count && self->config.processes[id].on_recover;
+}
 
 #endif

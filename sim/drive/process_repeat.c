@@ -376,16 +376,25 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
     }
 }
 
-void process_take_answer(const processes *self, const world *w, uint32_t id, const void *bytes,
-                         size_t size)
+static uint64_t hash_answer(uint64_t sum, const void *bytes, size_t size)
 {
-    process_loop *l = &process_state_of(self, w)->processes[id].loop;
-    uint64_t sum = size;
-    for (size_t i = 0; l->steps.steps >= STEPS_MIN && i < size; i += sizeof sum) {
+    for (size_t i = 0; i < size; i += sizeof sum) {
         uint64_t word = 0;
         memcpy(&word, (const char *)bytes + i, MIN(size - i, sizeof word));
         sum = rng_mix(sum ^ RNG_SECRET_0, word ^ RNG_SECRET_1);
     }
+    return sum;
+}
+
+void process_take_answer(const processes *self, const world *w, uint32_t id, const void *bytes,
+                         size_t size)
+{
+    process *p = &process_state_of(self, w)->processes[id];
+    process_loop *l = &p->loop;
+    if (process_restarts(self, id)) {
+        p->lives.answers = hash_answer(p->lives.answers, bytes, size);
+    }
+    const uint64_t sum = l->steps.steps >= STEPS_MIN ? hash_answer(size, bytes, size) : size;
     uint64_t *word = &l->orbit.answers[sum % ORBIT_ANSWER_BITS / 64], bit = UINT64_C(1) << sum % 64;
     if (!(*word & bit)) {
         *word |= bit;

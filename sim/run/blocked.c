@@ -137,10 +137,20 @@ static bool only_servers_are_left(const session *s, bool may_wait)
     return only && (may_wait || grant_is_due || !processes_await_grant(s->processes, s->world));
 }
 
+static bool has_repeated_life(const session *s)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < session_process_count(s) && !has; i++) {
+        process_status status;
+        has = process_status_of(s->processes, s->world, i, &status) && status.repeats_life;
+    }
+    return has;
+}
+
 bool progress_watch_leaves_servers(const progress_watch *p, const session *s)
 {
     bool are_at_work = progress_watch_cuts_processes(p);
-    return !p->goes_on && (are_at_work || progress_watch_sees_loop(s)) &&
+    return !p->goes_on && (are_at_work || progress_watch_sees_loop(s) || has_repeated_life(s)) &&
            only_servers_are_left(s, are_at_work);
 }
 
@@ -511,7 +521,7 @@ static bool all_loops_serve(const session *s)
     for (uint32_t i = 0; all && i < count; i++) {
         process_status status;
         all = !process_status_of(s->processes, s->world, i, &status) ||
-              status.step == PROCESS_ENDED || status.is_of_round ||
+              (status.step == PROCESS_ENDED && !can_restart(s, i)) || status.is_of_round ||
               (status.step == PROCESS_WAITS && status.since <= middle) ||
               scenario_process_serves(s->scenario, i);
     }

@@ -74,10 +74,25 @@ static bool was_paused(const unseen *u, uint32_t node)
     return was;
 }
 
+/* dasim has ended the run before the first restart of a process, which can do something new. */
+static bool misses_restart(const session *s)
+{
+    const scenario *of = s->scenario;
+    bool misses = false;
+    for (uint32_t i = 0; of->duration < 0 && i < of->process_count && !misses; i++) {
+        process_status status;
+        misses = of->processes[i].on_recover &&
+                 process_status_of(s->processes, s->world, i, &status) &&
+                 status.step != PROCESS_ENDED && !status.has_crashed &&
+                 faults_can_restart(s->faults, scenario_process_node(of, i));
+    }
+    return misses;
+}
+
 /* The same for all processes: planned faults, and what is pending now. */
 static uint32_t common_future(const session *s, const unseen *u, int64_t recently)
 {
-    bool has_fault = faults_follow(s->faults, u->from, recently) ||
+    bool has_fault = faults_follow(s->faults, u->from, recently) || misses_restart(s) ||
                      faults_next_repair(s->faults, recently) ||
                      faults_late_repair(s->faults).line > 0 || session_acting_line(s) > 0;
     return (has_fault ? FUTURE_FAULT : 0) |
@@ -225,8 +240,11 @@ void report_before_death(const session *s, uint32_t node, uint32_t cause)
     }
     for (uint32_t i = 0; victim_waits && i < count; i++) {
         if (status_on_node(s, i, node, &status)) {
+            const bool can_kill = cause == FUTURE_CRASH && s->scenario->has_own_kill &&
+                                  status.step == PROCESS_CONTINUES;
             report(s, i, &status,
-                   cause | FUTURE_EVENT | (is_victim(&status, cause) ? FUTURE_VICTIM : 0));
+                   cause | FUTURE_EVENT | (can_kill ? FUTURE_CAN_KILL : 0) |
+                       (is_victim(&status, cause) ? FUTURE_VICTIM : 0));
         }
     }
 }

@@ -60,6 +60,13 @@ static bool is_message(const script *of, const char *name)
             is |= strcmp(d->messages[k].name, name) == 0;
         }
     }
+    /* Of a module in C. The file can declare an operation with this name for another algorithm. */
+    for (uint32_t i = 0; i < of->out->world.stack_size; i++) {
+        const dasim_message *m = of->out->world.stack[i].algorithm->messages;
+        for (; m && m->name; m++) {
+            is |= strcmp(m->name, name) == 0 && !source_mentions(&of->text, name);
+        }
+    }
     return is;
 }
 
@@ -94,7 +101,7 @@ static void check_operation_name(lua_State *L, const fact *f, bool is_of_run)
         has_same_letters ||
         (similar && is_of_run && strncmp(similar, f->text, 2) == 0 && /* not GET and PUT */
          !source_mentions(&of->text, f->text) && !source_compares_text(&of->text, similar));
-    if (is_misspelt && !source_makes_text(&of->text, f->text) &&
+    if (is_misspelt && !source_can_declare_text(&of->text, f->text) &&
         (is_of_run || !source_computes_field(&of->text, "name"))) {
         fail_at(L, f->line, "no operation has the name \"%.60s\"; did you mean '%s'?", f->text,
                 similar);

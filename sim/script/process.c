@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { SEATS_MAX = 1 << 26, CHILDREN = 16, CHILDREN_MAX = 4096 };
+enum { SEATS_MAX = 1 << 26, CHILDREN = 16 };
 
 static const char *const options[] = {"name", "on_recover", NULL};
 

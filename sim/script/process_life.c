@@ -44,11 +44,14 @@ static int forked(lua_State *L, int status, lua_KContext unused)
     if (value == NOBODY) {
         const bool can_stay =
             scenario_offers(s->out, DASIM_MUTEX) || scenario_offers(s->out, DASIM_MEMORY);
+        const uint32_t count = s->out->child_count;
+        char more[64] = "";
+        if (count < CHILDREN_MAX) {
+            snprintf(more, sizeof more, ", or set children = %u in scenario { ... }", count + 1);
+        }
         fail_at(L, line_of_caller(L),
-                "p:fork(): there %s already %u %s; call p:wait() for those that have ended, or "
-                "set children = %u in scenario { ... }%s",
-                s->out->child_count == 1 ? "is" : "are", s->out->child_count,
-                s->out->child_count == 1 ? "child" : "children", s->out->child_count + 1,
+                "p:fork(): there %s already %u %s; call p:wait() for those that have ended%s%s",
+                count == 1 ? "is" : "are", count, count == 1 ? "child" : "children", more,
                 can_stay ? "; a child that has ended still counts while it holds a resource, or "
                            "while its access to a memory has no answer"
                          : "");

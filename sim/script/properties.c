@@ -484,6 +484,14 @@ static void at_read(const reader *r, own_property *p)
         fail_at(r->L, location_line(r->L, &at),
                 "a liveness property is checked only at the end of a run; omit `at`");
     }
+    lua_Debug function;
+    lua_pushvalue(r->L, 3);
+    lua_getinfo(r->L, ">u", &function);
+    if (function.nparams > 1) {
+        fail_at(r->L, location_line(r->L, &at),
+                "the function of a property gets only `run`, not the event of `at`; the last "
+                "operation is run.history[#run.history]");
+    }
     if (g_str_equal(name, "any")) {
         p->is_invariant = true;
         p->head.records = CHANGING_RECORDS;

@@ -291,8 +291,8 @@ static void check_name(lua_State *L, const fact *f)
     }
 }
 
-/* The function can change `e`, so a text can be right if the file has it elsewhere, too, or assigns
- * the field. */
+/* The function can change `e`, so a text can be right if the file assigns the field. A name can
+ * also be declared as a text. */
 static void check_comparison(void *context, const fact *f)
 {
     static const char *const numbers[] = {"node", "from", "to", "number", "cause", NULL};
@@ -300,14 +300,14 @@ static void check_comparison(void *context, const fact *f)
     const source *text = &script_of(L)->text;
     if (f->kind != FACT_COMPARES || f->with != COMPARED_TEXT || f->path->argument != 1 ||
         f->path->count != 1 || source_passes_other(text, f->line, f->path->root) ||
-        source_makes_text(text, f->text) || source_assigns_field(text, f->path->root, f->name)) {
+        source_assigns_field(text, f->path->root, f->name)) {
         return;
     }
     if (strcmp(f->name, "kind") == 0) {
         check_kind(L, f);
     } else if (strcmp(f->name, "reason") == 0) {
         check_reason(L, f);
-    } else if (strcmp(f->name, "name") == 0) {
+    } else if (strcmp(f->name, "name") == 0 && !source_makes_text(text, f->text)) {
         check_name(L, f);
     } else if (g_strv_contains(numbers, f->name)) {
         fail_at(L, f->line, "%s.%s is a number, so it is never a text", f->path->root, f->name);

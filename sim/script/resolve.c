@@ -28,7 +28,11 @@ const char *name_set_words(const name_set *all, char words[200])
 {
     size_t used = 0;
     snprintf(words, 200, "none");
-    for (size_t i = 0; i < all->count && used < 180; i++) {
+    for (size_t i = 0; i < all->count; i++) {
+        if (used + strlen(all->list[i]) + sizeof ", , ..." > 200) {
+            snprintf(words + used, 200 - used, "%s...", i ? ", " : "");
+            break;
+        }
         used += (size_t)snprintf(words + used, 200 - used, "%s%s", i ? ", " : "", all->list[i]);
     }
     return words;

@@ -225,6 +225,7 @@ typedef struct record_callback {
 } record_callback;
 
 enum { CHILD_NAMES_MAX = 1000 };
+enum { CHILDREN_MAX = 4096 }; /* the largest value of `children` */
 
 /* Children use the same number one after the other. */
 typedef struct child_name {

@@ -466,14 +466,24 @@ bool source_uses_as_index(const source *s, const char *name, const char *list)
 
 enum { TEXT_COMPARED = 1, TEXT_RETURNED = 2, TEXT_ELSEWHERE = 4 };
 
+/* "sent" == e.kind */
+static bool precedes_test(const source *s, const source_token *t)
+{
+    source_token next;
+    return next_token(s, t->at + t->size, &next) &&
+           (token_is(s, &next, "==") || token_is(s, &next, "~"));
+}
+
 static bool has_text(const source *s, const char *text, unsigned places)
 {
     source_token t, last = {0};
     for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
         if (token_is_text(s, &t, text)) {
-            unsigned place = is_comparison(s, &last) || token_is(s, &last, "find") ? TEXT_COMPARED
-                             : token_is(s, &last, "return")                        ? TEXT_RETURNED
-                                                                                   : TEXT_ELSEWHERE;
+            const bool is_compared =
+                is_comparison(s, &last) || token_is(s, &last, "find") || precedes_test(s, &t);
+            unsigned place = is_compared                    ? TEXT_COMPARED
+                             : token_is(s, &last, "return") ? TEXT_RETURNED
+                                                            : TEXT_ELSEWHERE;
             if (places & place) {
                 return true;
             }

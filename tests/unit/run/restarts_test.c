@@ -19,6 +19,48 @@ Test (restarts, are_progress_if_the_process_continues_its_work) {
                  "every_process_ends holds", true);
 }
 
+Test (restarts, are_progress_if_the_process_keeps_its_progress_in_a_file) {
+    expect_words(
+        "return scenario { nodes = 1, run = channel.shared_memory {}, faults = { "
+        "every('50ms', crash(0, { lasts = '5ms' })) }, processes = { process(0, "
+        "{ on_recover = true }, function(p) local f = p:attach('f', 'rw', { file = true }) "
+        "while p:read(f, 0) < 3000 do p:sleep('30ms') p:write(f, 0, p:read(f, 0) + 1) end "
+        "end) } }",
+        "every_process_ends holds", true);
+}
+
+Test (restarts, of_an_endless_every_happen_at_the_end_of_the_duration) {
+    expect_words(
+        "return scenario { nodes = 1, run = channel.mailbox {}, duration = '1020ms', "
+        "processes = { process(0, { on_recover = true }, function(p) p:sleep('500ms') end) "
+        "}, faults = { every('100ms', crash(0)), "
+        "every('100ms', recover(0), { from = '150ms' }) } }",
+        "every_process_ends inconclusive", true);
+}
+
+/* The client waits for the second start of the server. */
+#define AWAITS_RESTART(fault)                                                                      \
+    "local rounds = 0 return scenario { nodes = 3, run = channel.mailbox {}, processes = { "       \
+    "process(0, { on_recover = true }, function(p) p:serve() p:send(1, 'up') p:receive() end), "   \
+    "process(1, function(p) p:receive() p:receive() end) }, faults = { " fault " } }"
+
+Test (restarts, that_a_repeated_fault_can_still_cause_make_a_wait_inconclusive) {
+    expect_words(AWAITS_RESTART("every('10s', call(function() rounds = rounds + 1 "
+                                "if rounds == 10 then act(crash(0, { lasts = '1s' })) end end))"),
+                 "every_process_ends inconclusive", true);
+    expect_words(AWAITS_RESTART("every('10s', crash(2, { lasts = '1s' }))"),
+                 "every_process_ends violated", true);
+}
+
+Test (restarts, do_not_blame_a_child_that_its_parent_would_have_killed) {
+    expect_words("return scenario { nodes = 1, run = channel.pipe {}, processes = { process(0, "
+                 "{ on_recover = true }, function(p) local child = p:fork(function(c) "
+                 "local r, w = c:pipe() c:read(r) end) "
+                 "if not p:wait(child, { timeout = '500ms' }) then p:kill(child) end end) }, "
+                 "faults = { at('10ms', crash(0, { lasts = '1ms' })) } }",
+                 "every_process_ends holds", true);
+}
+
 #define ECHO(options, keys)                                                                        \
     "return scenario { nodes = 3, run = channel.mailbox {}, " keys ", processes = { "              \
     "process(0, { name = 'server', " options " }, function(p) p:serve() "                          \
@@ -31,6 +73,12 @@ Test (restarts, do_not_hide_the_crash_that_has_lost_the_request) {
     expect_words(ECHO("", OUTAGES), cause, true);
     expect_words(ECHO("", OUTAGES), "from 11.0 ms on, it cannot continue", true);
     expect_words(ECHO("on_recover = true", "duration = '9.5s', " OUTAGES), cause, true);
+}
+
+Test (restarts, of_a_server_do_not_matter_after_the_end_of_its_clients) {
+    expect_words(ECHO("on_recover = true",
+                      "faults = { every('1s', crash(0, { lasts = '10ms' })) }"),
+                 "every_process_ends holds", true);
 }
 
 Test (restarts, are_no_cause_of_a_wait_that_was_hopeless_before) {
