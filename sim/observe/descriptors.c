@@ -307,6 +307,8 @@ static void abandon(held_lock *held, const caller *c, const record *r)
 
 static void end_process(descriptors *d, caller *c, const record *r)
 {
+    /* A child has the descriptors of its parent before its first call. */
+    const bool was_alive = !c->has_ended || c->ends->len > 0;
     touch(d, c);
     while (c->ends->len > 0) {
         close_end(d, c, c->ends->len - 1, r);
@@ -326,8 +328,10 @@ static void end_process(descriptors *d, caller *c, const record *r)
     c->has_ended = true;
     c->op = c->failed_op = 0;
     c->looks = c->last_request = c->ends_read = 0;
-    note_leaving(d, NODE_BIT | c->node, r);
-    note_leaving(d, NODE_BIT | NOBODY, r);
+    if (was_alive) {
+        note_leaving(d, NODE_BIT | c->node, r);
+        note_leaving(d, NODE_BIT | NOBODY, r);
+    }
 }
 
 static void crash(descriptors *d, uint32_t node, const record *r)
@@ -345,8 +349,7 @@ static void crash(descriptors *d, uint32_t node, const record *r)
     }
     for (guint i = 0; i < d->callers->len; i++) {
         caller *c = d->callers->pdata[i];
-        /* A child has the descriptors of its parent before its first call. */
-        if (c->node == node && (!c->has_ended || c->ends->len > 0)) {
+        if (c->node == node) {
             end_process(d, c, r);
         }
     }

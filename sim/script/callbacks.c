@@ -446,17 +446,19 @@ static int call_function(lua_State *L)
     if (r) {
         lua_pushvalue(L, -2);
     }
-    lua_call(L, r ? 1 : 0, 1);
-    if (lua_type(L, -1) == LUA_TSTRING) {
+    lua_call(L, r ? 1 : 0, 2);
+    /* A single word can be the result of a last call, which nobody has meant as a reason. */
+    if (lua_type(L, -2) == LUA_TSTRING &&
+        (strchr(string_at(L, -2), ' ') || (r && lua_rawequal(L, -1, -3)))) {
         lua_Debug function;
         lua_rawgeti(L, LUA_REGISTRYINDEX, lua_tointeger(L, 1));
         lua_getinfo(L, ">S", &function);
         fail_at(L, r ? (int)lua_tointeger(L, 3) : function.linedefined,
-                "the function for %s returns a text, which does nothing; only a function for "
+                "the function for %s returns a reason, which does nothing; only a function for "
                 "property() reports a violation in this way",
                 r ? "on()" : "call()");
     }
-    const handle *result = handle_at(L, -1, HANDLE_ACTION);
+    const handle *result = handle_at(L, -2, HANDLE_ACTION);
     if (result) {
         fail_at(L, result->line,
                 "the function returns an action, which does nothing; write act(...)");
