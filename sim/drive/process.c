@@ -442,7 +442,8 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
     }
     note_answer(&s->processes[id], w, last);
     count_misses(&s->processes[id], last);
-    if (!s->processes[id].lives.repeat) {
+    s->processes[id].lives.steps++;
+    if (!process_repeats_life(&s->processes[id].lives)) {
         end_step(self, w, id, last);
     }
     process_change(s, &s->processes[id], PHASE_RUNNING, s->processes[id].holds);

@@ -155,12 +155,13 @@ static void end_life(const processes *self, uint32_t id, process_lives *lives)
     lives->crashes++;
     lives->equal = lives->answers == lives->last_answers ? lives->equal + 1 : 0;
     lives->last_answers = lives->answers;
-    lives->answers = 0;
+    lives->steps_max = lives->equal > 0 ? MAX(lives->steps_max, lives->steps) : lives->steps;
+    lives->answers = lives->steps = 0;
     if (lives->equal == 0) {
-        lives->repeat = lives->position = 0;
+        lives->is_known = lives->position = 0;
     } else if (lives->equal % LIVES_PER_POSITION == 0 && self->config.position) {
         const uint64_t position = self->config.position(self->config.context, id);
-        lives->repeat = position == lives->position;
+        lives->is_known = position == lives->position;
         lives->position = position;
     }
 }

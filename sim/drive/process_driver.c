@@ -261,7 +261,7 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
                             .cycles = process_cycles_for_ever(self, w, id),
                             .can_be_surprised = process_can_be_surprised(self, w, id),
                             .has_crashed = p->lives.crashes > 0,
-                            .repeats_life = p->lives.repeat,
+                            .repeats_life = process_repeats_life(&p->lives),
                             .is_of_round = process_is_of_round(p),
                             .kill = p->kill,
                             .has_timeout = p->until >= 0,

@@ -118,10 +118,16 @@ typedef struct process_lives {
     uint64_t answers, last_answers; /* hashes of all answers in this life, and in the last one */
     uint64_t equal;                 /* lives in a row with the answers of the one before */
     uint64_t position;              /* at the end of one of them */
-    /* Its steps only lead to the position at which crashes have found it again and again, so they
-     * are no progress. */
-    uint64_t repeat;
+    uint64_t is_known;              /* the position was that of an earlier life */
+    uint64_t steps, steps_max;      /* of this life, and of the longest of the equal ones */
 } process_lives;
+
+/* The steps only lead to the position at which crashes have found the process again and again, so
+ * they are no progress. */
+static inline bool process_repeats_life(const process_lives *lives)
+{
+    return lives->is_known && lives->steps <= lives->steps_max;
+}
 
 typedef struct process {
     uint64_t draws;    /* n of its random draws */

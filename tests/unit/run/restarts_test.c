@@ -19,6 +19,14 @@ Test (restarts, are_progress_if_the_process_continues_its_work) {
                  "every_process_ends holds", true);
 }
 
+Test (restarts, are_progress_again_when_a_life_is_longer) {
+    expect_words("return scenario { nodes = 1, run = channel.mailbox {}, faults = { "
+                 "every('5ms', crash(0, { lasts = '1ms' }), { times = 50 }) }, processes = { "
+                 "process(0, { on_recover = true }, function(p) p:sleep('10ms') "
+                 "for _ = 1, 5000 do p:send(0, 'x') p:receive() p:sleep('1s') end end) } }",
+                 "every_process_ends holds", true);
+}
+
 Test (restarts, are_progress_if_the_process_keeps_its_progress_in_a_file) {
     expect_words(
         "return scenario { nodes = 1, run = channel.shared_memory {}, faults = { "
