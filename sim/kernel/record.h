@@ -153,8 +153,8 @@ typedef enum process_future {
     FUTURE_OWN_KILL = 64,  /* ... which comes from p:kill(), not from a fault */
     FUTURE_VICTIM = 128,   /* this crash or kill ends the process */
     FUTURE_SURPRISE = 256, /* it cycles, but timing or luck can give it another answer */
-    FUTURE_CAN_KILL = 512, /* a p:kill() can follow; at the end, only without a `duration` */
-    FUTURE_KILLS_NEXT = 1024, /* its next call is p:kill() */
+    FUTURE_CAN_KILL = 512, /* the run has no `duration`, and a p:kill() can follow */
+    FUTURE_KILLS_NEXT = 1024, /* its next call is p:kill(); before a crash: it can be */
 } process_future;
 
 /* Processes have the numbers of their clients in the scenario, and then those of children. The

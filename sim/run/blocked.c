@@ -253,6 +253,9 @@ static void begin_round(progress_watch *p, const session *s)
     if (is_stuck(s)) { /* a component does something, then each loop looks for its effect */
         int64_t loop = processes_longest_loop(s->processes, s->world);
         last = duration_after(MAX(next.last_step, now), duration_after(loop, loop));
+        if (loop == 0 && world_luck(s->world).lost > p->luck.lost) {
+            last = MAX(last, next.last); /* losses need many rounds, which must not be empty */
+        }
     }
     p->round_end = next.last < now ? INT64_MAX /* nothing more will happen: the run will be idle */
                                    : round_until(s, &next, last);

@@ -243,7 +243,7 @@ void report_before_death(const session *s, uint32_t node, uint32_t cause)
             const bool can_kill = cause == FUTURE_CRASH && s->scenario->has_own_kill &&
                                   status.step == PROCESS_CONTINUES;
             report(s, i, &status,
-                   cause | FUTURE_EVENT | (can_kill ? FUTURE_CAN_KILL : 0) |
+                   cause | FUTURE_EVENT | (can_kill ? FUTURE_KILLS_NEXT : 0) |
                        (is_victim(&status, cause) ? FUTURE_VICTIM : 0));
         }
     }

@@ -3,7 +3,6 @@
  * change it only with act(). */
 #include "sandbox/sandbox.h"
 #include "script/data_search.h"
-#include "script/process_calls.h"
 #include "script/reach.h"
 #include "script/script.h"
 
@@ -257,11 +256,6 @@ static script *running(lua_State *L, const char *function)
     return s;
 }
 
-static int after_act(lua_State *, int, lua_KContext)
-{
-    return 0;
-}
-
 /* act(crash(0), ...): the actions happen after the current event. */
 static int make_act(lua_State *L)
 {
@@ -292,9 +286,8 @@ static int make_act(lua_State *L)
         }
         g_array_append_val(s->actions, what);
     }
-    /* Otherwise the next call of a process would come before the actions. */
-    if (s->running && lua_isyieldable(L)) {
-        return method_stop(L, "act", (operation){OPERATION_SLEEP, .timeout = -1}, after_act);
+    if (s->running) {
+        s->running->has_acted = true;
     }
     return 0;
 }

@@ -287,6 +287,7 @@ void scenario_resume(scenario *of, const world *w, uint32_t process, const answe
     s->world = w;
     s->actions = actions;
     s->running = h;
+    h->has_acted = false;
     s->answer = *last;
     s->next = next;
     h->has_asked_time &= last->at_once;

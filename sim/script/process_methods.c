@@ -29,11 +29,24 @@ enum { OPERATION_UNITS = 50, MEMBERS_MAX = 128 };
             s->running->name, method, h->name);
 }
 
+static int call_again(lua_State *L, int, lua_KContext)
+{
+    lua_Debug call;
+    lua_getstack(L, 0, &call);
+    lua_getinfo(L, "f", &call);
+    const lua_CFunction method = lua_tocfunction(L, -1);
+    lua_pop(L, 1);
+    return method(L);
+}
+
 script *method_script(lua_State *L, const char *method)
 {
     script *s = script_of(L);
     if (s->running == NULL || lua_touserdata(L, 1) != s->running) {
         fail_self(L, method);
+    }
+    if (s->running->has_acted && lua_isyieldable(L)) { /* the actions come before this call */
+        method_stop(L, method, (operation){OPERATION_SLEEP, .timeout = -1}, call_again);
     }
     sandbox_open_constants(L);
     return s;

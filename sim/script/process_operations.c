@@ -403,16 +403,22 @@ static int ask_write(lua_State *L)
     return stop(L, "p:write", o);
 }
 
-/* Is p:send() or p:receive() meant for a descriptor, and not for a mailbox? If the scenario has
- * descriptors, nil is the result of a call that has failed, and an error. */
+static bool has_mailbox(const world_config *config)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        has |= strcmp(config->stack[i].algorithm->name, "mailbox") == 0;
+    }
+    return has;
+}
+
+/* Is p:send() or p:receive() meant for a descriptor, and not for a mailbox? Without a mailbox, nil
+ * is the result of a call that has failed, and an error. */
 static bool takes_descriptor(lua_State *L, const char *method)
 {
-    const world_config *config = &script_of(L)->out->world;
-    for (uint32_t i = 0; lua_isnil(L, 2) && i < config->stack_size; i++) {
-        const dasim_algorithm *a = config->stack[i].algorithm;
-        if (algorithm_provides(a, DASIM_CHANNEL) && strcmp(a->name, "mailbox") != 0) {
-            is_memory(L, 2, method, "a descriptor");
-        }
+    const scenario *s = script_of(L)->out;
+    if (lua_isnil(L, 2) && scenario_offers(s, DASIM_CHANNEL) && !has_mailbox(&s->world)) {
+        is_memory(L, 2, method, "a descriptor");
     }
     return descriptor_at(L, 2) != NULL;
 }

@@ -184,6 +184,7 @@ typedef struct process_handle {
     uint32_t index;        /* among the processes of its node, as in a dasim_call */
     uint32_t family;       /* number of the process of the scenario from which it was forked */
     bool on_recover;
+    bool has_acted;     /* it has called act() since it last continued */
     bool serves;        /* it has called p:serve() */
     const char *taken;  /* service that another client of the node uses */
     int function, self; /* references in Lua's registry */

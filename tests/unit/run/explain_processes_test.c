@@ -594,6 +594,13 @@ Test (explain_processes, an_action_of_a_process_comes_before_its_next_call) {
                  "while it held resource 0", true);
 }
 
+Test (explain_processes, all_actions_between_two_calls_happen) {
+    expect_words("return scenario { nodes = 1, run = channel.mailbox {}, processes = { process(0, "
+                 "function(p) act(pause(0)) act(resume(0)) p:send(0, 'x') p:note(p:receive()) "
+                 "act(pause(0)) end) } }",
+                 "every_process_ends holds", true);
+}
+
 Test (explain_processes, last_is_the_node_of_a_killed_process) {
     expect_words("return scenario { nodes = 2, run = channel.mailbox {}, processes = { "
                  "process(0, function(p) p:sleep('1s') p:note('has survived') end), "

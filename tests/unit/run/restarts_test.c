@@ -69,6 +69,24 @@ Test (restarts, do_not_blame_a_child_that_its_parent_would_have_killed) {
                  "every_process_ends holds", true);
 }
 
+Test (restarts, do_not_excuse_a_deadlock_because_another_node_has_a_kill) {
+    expect_words(
+        "return scenario { nodes = 2, run = channel.pipe {}, faults = { at('3ms', crash(0)) "
+        "}, processes = { process(0, function(p) local r, w = p:pipe() p:read(r) end), "
+        "process(0, function(p) p:sleep('5ms') end), process(1, function(p) "
+        "p:kill(p:fork(function(c) c:sleep('1s') end)) end) } }",
+        "every_process_ends violated", true);
+}
+
+Test (restarts, repeat_a_request_until_it_passes_a_lossy_link) {
+    expect_words("return scenario { nodes = 2, run = channel.mailbox {}, links = { loss = '95%' }, "
+                 "faults = { every('10ms', crash(0, { lasts = '1ms' })) }, processes = { "
+                 "process(0, { on_recover = true }, function(p) p:send(1, 'x') p:receive() "
+                 "p:note('done') end), process(1, function(p) p:serve() while true do "
+                 "local text, from = p:receive() p:send(from, text) end end) } }",
+                 "p1: done", true);
+}
+
 #define ECHO(options, keys)                                                                        \
     "return scenario { nodes = 3, run = channel.mailbox {}, " keys ", processes = { "              \
     "process(0, { name = 'server', " options " }, function(p) p:serve() "                          \
