@@ -661,12 +661,13 @@ static void note_next_recovery(void *context, int64_t at, uint32_t node, uint64_
     (void)node;
     next_recovery *next = context;
     const faults *f = next->of;
-    for (uint32_t i = 0; alarm_kind_of(data) == ALARM_FAULT && i < f->config.fault_count; i++) {
-        const fault *t = &f->config.faults[i];
-        if (f->numbers[i] == data && t->trigger == TRIGGER_EVERY && is_endless(t) &&
-            t->action.kind == ACTION_RECOVER && fault_is_needed(f, &t->action)) {
-            next->at = MAX(next->at, at);
-        }
+    if (alarm_kind_of(data) != ALARM_FAULT) {
+        return;
+    }
+    const fault *t = &f->config.faults[fault_of_alarm(f, data)];
+    if (t->trigger == TRIGGER_EVERY && is_endless(t) && t->action.kind == ACTION_RECOVER &&
+        fault_is_needed(f, &t->action)) {
+        next->at = MAX(next->at, at);
     }
 }
 

@@ -45,7 +45,7 @@ typedef struct analysis_cell {
     char *algorithm;     /* that the clients use: the top of the stack */
     bool has_defaults;   /* of its parameters, so its published costs apply */
     uint32_t nodes;
-    uint32_t together;    /* resources that a client acquires for one entry */
+    uint32_t together;    /* resources for one entry; see cell_facts in sweep/cells.h */
     GArray *seeds;        /* uint64_t, ascending: the runs that have a result */
     GArray *failed_seeds; /* uint64_t, ascending: the runs that have none */
     uint64_t unexpected, inconclusive, failed; /* runs with an unexpected verdict, ... */
