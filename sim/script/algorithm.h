@@ -105,6 +105,8 @@ void component_free(lua_component *c);
 /* NULL: this algorithm of the stack is not in Lua. */
 const lua_component *component_in_lua(const script *s, const dasim_algorithm *a);
 
+/* The shape of fields that are declared in C. The script owns it. */
+const shape *shape_in_c(lua_State *L, const dasim_message *m);
 /* The shape of the argument of an operation of a component in the stack. The module can be in C. */
 const shape *argument_shape(lua_State *L, uint32_t component, bool is_request, uint32_t op);
 /* The same for the state or the stable storage of a module in C. */

@@ -488,7 +488,7 @@ uint32_t scenario_user_without_handler(const scenario *s, uint32_t lower, uint32
     return STACK_MAX;
 }
 
-static const shape *shape_in_c(lua_State *L, const dasim_message *m)
+const shape *shape_in_c(lua_State *L, const dasim_message *m)
 {
     const world_config *w = &script_of(L)->out->world;
     shape *s = script_allocate(L, sizeof *s);

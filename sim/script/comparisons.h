@@ -37,6 +37,8 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
 void comparison_check_length_in_watcher(const data_search *s, int watcher, const fact *f);
 /* A FACT_COMPARES_STATE, in any function. */
 void comparison_check_state(lua_State *L, const fact *f);
+/* A FACT_COMPARES of a field of `e.body`, in a function for on(). */
+void comparison_check_in_body(lua_State *L, const fact *f);
 /* A FACT_READS_BELOW_ONE of a list of operations, in such a function. */
 void comparison_check_index(lua_State *L, const fact *f);
 

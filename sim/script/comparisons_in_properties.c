@@ -1,6 +1,8 @@
-/* Comparisons in properties and measures: of fields of `run`, and of results of state(). */
+/* Comparisons in properties, measures and functions for on(): of fields of `run` and `e.body`, and
+ * of results of state(). */
 #include "script/comparisons_internal.h"
 
+#include "observe/names.h"
 #include "sandbox/sandbox.h"
 #include "text/nearest.h"
 
@@ -489,6 +491,44 @@ void comparison_check_state(lua_State *L, const fact *f)
     const bool has_variants = script_of(L)->algorithms->len > components->len;
     if (judgement_is_mistake(&j) && !judgement_can_be_of_variant(&j) &&
         (!has_variants || (f->with == COMPARED_TEXT && j.wrong->kind == SHAPE_CHOICE))) {
+        judgement_refuse(&j, j.wrong);
+    }
+}
+
+/* The bodies of all messages, requests and indications of a component. */
+static void judge_bodies(judgement *j, uint32_t component)
+{
+    const dasim_algorithm *a = script_of(j->L)->out->world.stack[component].algorithm;
+    for (uint32_t type = 0; a->messages && a->messages[type].name; type++) {
+        judgement_follow_path(j, message_shape(j->L, component, type), 1);
+    }
+    for (uint32_t i = 0; i < 2 * OPERATIONS_MAX; i++) {
+        if (operation_of(a, i % 2, i / 2)) {
+            judgement_follow_path(j, argument_shape(j->L, component, i % 2, i / 2), 1);
+        }
+    }
+}
+
+void comparison_check_in_body(lua_State *L, const fact *f)
+{
+    const script *of = script_of(L);
+    /* In an algorithm that does not run, the field can have another type. */
+    if ((f->with != COMPARED_TEXT && f->with != COMPARED_NUMBER && f->with != COMPARED_BOOLEAN) ||
+        can_choose_module(of) || of->algorithms->len > of->components->len ||
+        source_assigns_field(&of->text, NULL, f->name)) {
+        return;
+    }
+    judgement j = {L, f, .is_copy = true};
+    luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
+    sandbox_charge(L, 2 * OPERATIONS_MAX * of->out->world.stack_size);
+    for (uint32_t i = 0; i < of->out->world.stack_size; i++) {
+        judge_bodies(&j, i);
+    }
+    for (const dasim_field *const *fields = record_fields_of_dasim; *fields; fields++) {
+        const dasim_message all = {.size = UINT32_MAX, .fields = *fields};
+        judgement_follow_path(&j, shape_in_c(L, &all), 1);
+    }
+    if (judgement_is_mistake(&j) && !judgement_can_be_of_variant(&j)) {
         judgement_refuse(&j, j.wrong);
     }
 }

@@ -1,6 +1,7 @@
 /* The table `e` that a function for on() receives: a record with names instead of numbers. */
 #include "sandbox/sandbox.h"
 #include "script/bytecode.h"
+#include "script/comparisons.h"
 #include "script/script.h"
 #include "script/shape.h"
 
@@ -185,11 +186,15 @@ static int get_missing(lua_State *L)
     return 1;
 }
 
+static bool has_from_and_to(record_kind kind)
+{
+    return kind == RECORD_SEND || kind == RECORD_RECEIVE || kind == RECORD_LOST ||
+           kind == RECORD_LINKS;
+}
+
 void record_push(lua_State *L, const world *w, const record *r)
 {
     bool arrives = r->kind == RECORD_RECEIVE;
-    bool travels =
-        arrives || r->kind == RECORD_SEND || r->kind == RECORD_LOST || r->kind == RECORD_LINKS;
     lua_createtable(L, 0, 12);
     set_text(L, "kind", kind_word((record_kind)r->kind));
     set_text(L, "name", record_type_name(w, r));
@@ -203,7 +208,7 @@ void record_push(lua_State *L, const world *w, const record *r)
     push_duration(L, r->local);
     lua_setfield(L, -2, "local_time");
     set_node(L, "node", r->node);
-    if (travels) {
+    if (has_from_and_to((record_kind)r->kind)) {
         set_node(L, "from", arrives ? r->peer : r->node);
         set_node(L, "to", arrives ? r->node : r->peer);
     }
@@ -291,34 +296,68 @@ static void check_name(lua_State *L, const fact *f)
     }
 }
 
-/* The function can change `e`, so a text can be right if the file assigns the field. A name can
- * also be declared as a text. */
-static void check_comparison(void *context, const fact *f)
+/* The function that is being checked. */
+typedef struct checked_function {
+    lua_State *L;
+    bool sees_messages; /* some on() calls it with records that have `from` and `to` */
+} checked_function;
+
+/* A name can also be declared as a text. */
+static void check_text(lua_State *L, const fact *f)
 {
     static const char *const numbers[] = {"node", "from", "to", "number", "cause", NULL};
-    lua_State *L = context;
-    const source *text = &script_of(L)->text;
-    if (f->kind != FACT_COMPARES || f->with != COMPARED_TEXT || f->path->argument != 1 ||
-        f->path->count != 1 || source_passes_other(text, f->line, f->path->root) ||
-        source_assigns_field(text, f->path->root, f->name)) {
-        return;
-    }
     if (strcmp(f->name, "kind") == 0) {
         check_kind(L, f);
     } else if (strcmp(f->name, "reason") == 0) {
         check_reason(L, f);
-    } else if (strcmp(f->name, "name") == 0 && !source_makes_text(text, f->text)) {
+    } else if (strcmp(f->name, "name") == 0 && !source_makes_text(&script_of(L)->text, f->text)) {
         check_name(L, f);
     } else if (g_strv_contains(numbers, f->name)) {
         fail_at(L, f->line, "%s.%s is a number, so it is never a text", f->path->root, f->name);
     }
 }
 
+/* The function can change `e`, so each comparison can be right if the file assigns the field. */
+static void check_comparison(void *context, const fact *f)
+{
+    const checked_function *c = context;
+    const source *text = &script_of(c->L)->text;
+    if (f->kind != FACT_COMPARES || f->path->argument != 1 || f->path->count == 0 ||
+        source_passes_other(text, f->line, f->path->root) ||
+        source_assigns_field(text, f->path->root, f->path->steps[0])) {
+        return;
+    }
+    if (f->path->count > 1) {
+        if (strcmp(f->path->steps[0], "body") == 0) {
+            comparison_check_in_body(c->L, f);
+        }
+    } else if (f->with == COMPARED_TEXT) {
+        check_text(c->L, f);
+    } else if ((strcmp(f->name, "from") == 0 || strcmp(f->name, "to") == 0) && !c->sees_messages &&
+               f->with != COMPARED_NIL && f->with != COMPARED_AS_CONDITION) {
+        fail_at(c->L, f->line,
+                "%s.%s is always nil here, because on() does not call this function for messages; "
+                "the node of the record is %s.node",
+                f->path->root, f->name, f->path->root);
+    }
+}
+
 void record_check_comparisons(lua_State *L, int function)
 {
+    checked_function c = {L};
+    const GArray *all = script_of(L)->record_callbacks;
+    sandbox_charge(L, all->len);
     lua_rawgeti(L, LUA_REGISTRYINDEX, function);
+    for (guint i = 0; i < all->len; i++) {
+        const record_callback *on = &g_array_index(all, record_callback, i);
+        lua_rawgeti(L, LUA_REGISTRYINDEX, on->function);
+        if (lua_rawequal(L, -1, -2)) {
+            c.sees_messages |= on->plan.any_kind || has_from_and_to(on->plan.event.kind);
+        }
+        lua_pop(L, 1);
+    }
     if (!lua_iscfunction(L, -1)) {
-        bytecode_read(L, check_comparison, L);
+        bytecode_read(L, check_comparison, &c);
     }
     lua_pop(L, 1);
 }

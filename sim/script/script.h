@@ -641,7 +641,7 @@ void run_check_equal_to_number(lua_State *L, int index);
 
 /* Pushes a record as a table, for functions of on(). */
 void record_push(lua_State *L, const world *w, const record *r);
-/* Fails if the function for on() with this reference compares a field of its argument with a text
+/* Fails if the function for on() with this reference compares a field of its argument with a value
  * that no record has. */
 void record_check_comparisons(lua_State *L, int function);
 /* A field of the state or the stable storage of a component: fields[index]. */
