@@ -429,7 +429,9 @@ guint list_other_processes(const process_graph *g, GString *text, bool serving, 
             g_string_append(text, count > 1 ? "" : title);
             append_name(g, text, p);
             if (p->body.line == 0) {
-                g_string_append(text, " (not started)");
+                g_string_append(text, g->last_crashes[p->node].record > 0
+                                          ? " (not started since the last crash of its node)"
+                                          : " (not started)");
                 continue;
             }
             g_string_append_printf(text, " (line %" PRIu32 ") ", p->body.line);

@@ -46,6 +46,13 @@ Test (restarts, of_an_endless_every_happen_at_the_end_of_the_duration) {
         "every_process_ends inconclusive", true);
 }
 
+Test (restarts, do_not_make_the_report_say_that_a_process_has_never_run) {
+    expect_words("return scenario { nodes = 1, run = channel.mailbox {}, duration = '1005ms', "
+                 "processes = { process(0, { on_recover = true }, function(p) p:sleep('500ms') "
+                 "end) }, faults = { every('100ms', crash(0, { lasts = '50ms' })) } }",
+                 "p1 (not started since the last crash of its node)", true);
+}
+
 /* The client waits for the second start of the server. */
 #define AWAITS_RESTART(fault)                                                                      \
     "local rounds = 0 return scenario { nodes = 3, run = channel.mailbox {}, processes = { "       \
