@@ -127,6 +127,10 @@ static bool take_option(arguments *a, const option *o, const char *value)
         complain("--%s is given twice, but only one can be written", o->name);
         return false;
     }
+    if (strcmp(o->name, "compare") == 0 && g_ptr_array_find(a->names, o->name, NULL)) {
+        complain("--compare is given twice, but only one parameter can be compared at a time");
+        return false;
+    }
     a->help |= strcmp(o->name, "help") == 0;
     g_ptr_array_add(a->names, (char *)(uintptr_t)o->name);
     g_ptr_array_add(a->values, (char *)(uintptr_t)(value ? value : ""));

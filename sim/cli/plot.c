@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 static const option options[] = {
-    {"figure", "FIGURE", "draw only this figure (default: all)"},
+    {"figure", "FIGURE", "draw only this figure (default: all, with the exceptions below)"},
     {"x", "NAME", "parameter on the x axis (default: the numeric one with most values)"},
     {"where", "NAME=VALUE", "use only runs with this value, or one of a list; may be repeated"},
     {"scenario", "NAME",
@@ -426,6 +426,7 @@ const command command_plot = {
         "as\n"
         "arrows), gantt (when nodes wait, hold and lead) and, if the run has messages, in_flight,\n"
         "in the chosen window. Equal means are drawn only with --figure METRIC, not as a map.\n"
+        "So are the counts entries, requests, messages_received and bytes_sent.\n"
         "A property that a run of a sweep violates, or that --figure names, has a figure with its\n"
         "name: the share of the runs that violate it, as in dasim report.\n"
         "\n"

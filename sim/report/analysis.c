@@ -544,6 +544,7 @@ static bool read_quantiles(store *s, analysis *a, guint cell, int64_t id, GError
         const quantile_ranks *ranks = g_hash_table_lookup(r.ranks, m);
         for (int i = 0; ranks && i < ANALYSIS_QUANTILES; i++) {
             v->quantiles[i] = quantile_estimate(v->merged, analysis_quantiles[i], &ranks[i]);
+            v->has_enough_runs[i] = quantile_has_enough_runs(&ranks[i], analysis_quantiles[i]);
         }
     }
     g_hash_table_destroy(r.ranks);
@@ -722,7 +723,8 @@ bool analysis_has_values(const analysis_values *v)
 bool analysis_quantile(const analysis_values *v, int index, estimate *e)
 {
     uint32_t ppm = analysis_quantiles[index];
-    if (v->merged == NULL || !quantile_is_known(histogram_count(v->merged), ppm)) {
+    if (v->merged == NULL || !quantile_is_known(histogram_count(v->merged), ppm) ||
+        !v->has_enough_runs[index]) {
         return false;
     }
     *e = within_bounds(v, v->quantiles[index]);

@@ -78,8 +78,9 @@ extern const uint32_t analysis_quantiles[ANALYSIS_QUANTILES]; /* ppm: 50, 90 and
 typedef struct analysis_values {
     GArray *runs;      /* observation, one for each seed, 0 / 0 if the run has no value; or NULL */
     histogram *merged; /* the values of all runs; NULL if no run has a histogram */
-    estimate quantiles[ANALYSIS_QUANTILES]; /* of `merged` */
-    double max;                             /* no value can be larger; INFINITY: no limit */
+    estimate quantiles[ANALYSIS_QUANTILES];   /* of `merged` */
+    bool has_enough_runs[ANALYSIS_QUANTILES]; /* see quantile_has_enough_runs() */
+    double max;                               /* no value can be larger; INFINITY: no limit */
 } analysis_values;
 
 typedef struct analysis_metric {
@@ -149,7 +150,7 @@ estimate analysis_mean(const analysis_values *v);
 /* Returns false if no run of the cell has a value. */
 bool analysis_has_values(const analysis_values *v);
 /* A quantile of all values of all runs; `index` is that of analysis_quantiles[]. Returns false if
- * there are too few values to know it (quantile_is_known). */
+ * there are too few values or runs to know it (see statistics.h). */
 bool analysis_quantile(const analysis_values *v, int index, estimate *e);
 
 /* ------------------------------------------------------------------------------- comparison

@@ -156,7 +156,8 @@ static const char given_up[] = "the cell has given up waits, writes or requests.
                                "look better for this\nreason take no part in comparisons.";
 static const char undelivered[] =
     "many messages were in flight when the measured time ended. Values that can lack them,\n"
-    "or the answers to them, take no part in comparisons. Try a longer run.";
+    "or the answers to them, take no part in comparisons. Try a longer run,\n"
+    "unless a link or a node is overloaded.";
 
 const analysis_gap analysis_gaps[ANALYSIS_GAPS] = {
     {"waits_given_up", "gave up waits", "given up", given_up, {TOTALS, "waiting_ns"}},

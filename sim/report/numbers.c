@@ -46,6 +46,9 @@ static int decimals_for(double value, double half_width, number_unit unit)
                        ? MAX(decimals_of(size, 1000), decimals_of(1 - size, 0.51))
                        : decimals_of(half_width / unit.divisor, 10);
     int most = MAX(DECIMALS_USUAL, decimals_of(size, 10));
+    if (half_width > fabs(value) / 1e6) { /* such an interval must not look like none */
+        most = MAX(most, decimals_of(half_width / unit.divisor, 0.95));
+    }
     return MIN(decimals, most);
 }
 
@@ -143,6 +146,9 @@ char *number_quantile(estimate e, number_unit unit)
     double half = estimate_half_width(e);
     if (e.value >= EXACT_BELOW && (isinf(half) || half < e.value / 1024)) {
         return three_digits(e.value / unit.divisor);
+    }
+    if (e.value >= EXACT_BELOW) { /* the value is the upper end of its bin */
+        e.low = fmin(e.low, e.value - e.value / 1024);
     }
     return number_with_interval(e, unit);
 }

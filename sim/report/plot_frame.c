@@ -247,6 +247,17 @@ bool plot_is_chosen(const analysis *a, const analysis_cell *c, const char *const
     return fits;
 }
 
+/* "10ms" and "0.01s" have the same place. */
+static guint count_places(const plot_axis *axis)
+{
+    guint count = axis->is_number;
+    for (guint i = 1; axis->is_number && i < axis->values->len; i++) {
+        count += plot_axis_value(axis, axis->values->pdata[i - 1]) !=
+                 plot_axis_value(axis, axis->values->pdata[i]);
+    }
+    return count;
+}
+
 /* The x axis is the parameter that the user chose, or the numeric one with the most values. */
 static bool choose_x(plot_frame *f, GError **error)
 {
@@ -254,7 +265,7 @@ static bool choose_x(plot_frame *f, GError **error)
     for (guint i = 0; i < f->axes->len; i++) {
         const plot_axis *axis = f->axes->pdata[i];
         if (wanted ? strcmp(axis->name, wanted) == 0
-                   : axis->is_number && (f->x == NULL || axis->values->len > f->x->values->len)) {
+                   : count_places(axis) > (f->x ? count_places(f->x) : 1)) {
             f->x = axis;
         }
     }

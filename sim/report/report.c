@@ -167,7 +167,8 @@ static void append_metrics(const analysis *a, const char *const *names, GString 
         "\n## Metrics\n\n"
         "A mean is the ratio of the sums over all runs. Its 95 % interval is "
         "Student's t over the runs,\ncorrected for skewness. Percentiles are of "
-        "all values of all runs; `-`: fewer than 10 values are\nlarger. "
+        "all values of all runs; `-`: fewer than 10 values are\nlarger, or they come "
+        "from only a few of the runs.\n"
         "`runs` counts those that have a value of the metric. In other tables, ± is the\nlonger "
         "side of the interval; if that is more than twice the other one, they show both ends.\n");
     GPtrArray *shown = wanted_metrics(a, names);

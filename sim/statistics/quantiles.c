@@ -18,6 +18,7 @@ void quantile_ranks_add(quantile_ranks *ranks, const histogram *run)
     histogram_rank(run, ranks->value, &below, &up_to);
     moments_add(&ranks->below, (observation){(int64_t)below, count});
     moments_add(&ranks->up_to, (observation){(int64_t)up_to, count});
+    ranks->reaching += (int64_t)below < count;
 }
 
 static double value_at(const histogram *merged, double ppm)
@@ -46,6 +47,12 @@ estimate quantile_estimate(const histogram *merged, uint32_t ppm, const quantile
 bool quantile_is_known(uint64_t count, uint32_t ppm)
 {
     return (unsigned __int128)count * (PPM - ppm) >= (unsigned __int128)BEYOND_MIN * PPM;
+}
+
+bool quantile_has_enough_runs(const quantile_ranks *ranks, uint32_t ppm)
+{
+    return ppm <= PPM / 2 || ranks->reaching >= BEYOND_MIN ||
+           ranks->reaching > ranks->up_to.count / 2;
 }
 
 /* Goes backwards, so that each cut adds one group to mean and squares (Welford's recurrence). */

@@ -103,6 +103,7 @@ estimate share_estimate(uint64_t count, uint64_t runs);
 typedef struct quantile_ranks {
     int64_t value;
     moments below, up_to;
+    uint64_t reaching; /* runs with a value that is at least as large */
 } quantile_ranks;
 
 void quantile_ranks_add(quantile_ranks *ranks, const histogram *run);
@@ -119,6 +120,10 @@ estimate quantile_estimate(const histogram *merged, uint32_t ppm, const quantile
 /* Returns true if `count` values are enough for the quantile of ppm / 10^6: at least ten of them
  * are expected to be larger than it. The 99th percentile needs 1,000 values. */
 bool quantile_is_known(uint64_t count, uint32_t ppm);
+/* Returns true if the values from a quantile above the median on come from ten runs, or from most
+ * runs. Otherwise the interval shows only the spread within the worst runs, and other seeds can
+ * have much larger values. */
+bool quantile_has_enough_runs(const quantile_ranks *ranks, uint32_t ppm);
 
 /* ----------------------------------------------------------------------------------- comparison */
 

@@ -40,6 +40,8 @@ Test (numbers, unknown_and_empty_intervals_are_marked) {
     expect_text(number_interval((estimate){1, 5, -INFINITY, INFINITY}, plain), "-");
     expect_text(number_interval((estimate){20, 5, 5, 5}, plain), "all equal");
     expect_text(number_with_interval((estimate){20, 5, 4.8, 5.3}, plain), "5.00 ± 0.30");
+    expect_text(number_with_interval((estimate){20, 2e-5, 1.98e-5, 2.02e-5}, plain),
+                "0.0000200 ± 0.0000002");
     expect_text(number_with_interval((estimate){1, 5, -INFINITY, INFINITY}, plain), "5");
     expect_text(number_with_interval((estimate){20, 5, 4.8, 7.3}, plain), "5.0 (4.8 .. 7.3)");
     expect_text(number_with_interval((estimate){20, 0.3, 0.02, 900}, plain), "0.3 (0.02 .. 900)");
@@ -53,6 +55,7 @@ Test (numbers, a_quantile_is_only_as_precise_as_its_histogram) {
     expect_text(number_quantile((estimate){20, 1004e3, 1004e3, 1004e3}, ms), "1.00");
     expect_text(number_quantile((estimate){20, 1225, 1225, 1225}, plain), "1225");
     expect_text(number_quantile((estimate){20, 1225, 1200, 1250}, plain), "1225 ± 25");
+    expect_text(number_quantile((estimate){10, 3000319, 3000319, 3004415}, ms), "3.0003 ± 0.0041");
 }
 
 Test (numbers, small_probabilities_are_shown_as_less_than_0_001) {

@@ -262,6 +262,30 @@ Test (quantiles, need_ten_larger_values) {
     cr_expect_not(quantile_is_known(0, 500000));
 }
 
+/* Each run has the values 0 to 99, times 2 in the first `slow` runs. */
+static bool knows_99th_percentile(int runs, int slow)
+{
+    histogram *run = histogram_new();
+    quantile_ranks ranks = {.value = 150};
+    for (int i = 0; i < runs; i++) {
+        histogram_reset(run);
+        for (int64_t value = 0; value < 100; value++) {
+            histogram_add(run, i < slow ? 2 * value : value);
+        }
+        quantile_ranks_add(&ranks, run);
+    }
+    histogram_free(run);
+    return quantile_has_enough_runs(&ranks, 990000);
+}
+
+Test (quantiles, need_large_values_from_ten_runs_or_from_most_runs) {
+    cr_expect(knows_99th_percentile(1, 1));
+    cr_expect_not(knows_99th_percentile(10, 5));
+    cr_expect(knows_99th_percentile(10, 6));
+    cr_expect_not(knows_99th_percentile(100, 9));
+    cr_expect(knows_99th_percentile(100, 10));
+}
+
 /* -------------------------------------------------------------------------------------- warm-up */
 
 static void noise(int64_t *values, size_t count, uint64_t series)
