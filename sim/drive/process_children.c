@@ -199,13 +199,13 @@ void process_crash_children(const processes *self, world *w, uint32_t node)
 /* ------------------------------------------------------------------------------------- kill */
 
 /* Sends the signal. It arrives as an alarm, so a paused node handles it later. Returns false if the
- * process is over and its parent, if there is one, knows it. */
+ * process is over. As in POSIX, p:kill() still succeeds for a child until its parent knows this. */
 static bool send_kill(const processes *self, world *w, uint32_t id, uint8_t cause)
 {
     process_state *s = process_state_of(self, w);
     process *p = &s->processes[id];
     if (!process_is_alive(p)) {
-        return p->phase == PHASE_OVER && p->parent > 0;
+        return (cause & FUTURE_OWN_KILL) && p->phase == PHASE_OVER && p->parent > 0;
     }
     p->kill = cause;
     load_wake(&self->load, w, process_node(self, s, id), 0, (uint64_t)id << 32);

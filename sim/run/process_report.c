@@ -41,7 +41,8 @@ static char *call_words(const scenario *s, uint32_t process, const process_statu
     case OPERATION_FAIL:
         break;
     }
-    return g_strdup("p:sleep(...)");
+    const char *method = scenario_process_next_method(s, process);
+    return g_strdup_printf("p:%s(...)", method ? method : "sleep");
 }
 
 unseen unseen_now(const session *s)
@@ -94,7 +95,8 @@ static uint32_t common_future(const session *s, const unseen *u, int64_t recentl
 {
     bool has_fault = faults_follow(s->faults, u->from, recently) || misses_restart(s) ||
                      faults_next_repair(s->faults, recently) ||
-                     faults_late_repair(s->faults).line > 0 || session_acting_line(s) > 0;
+                     faults_late_repair(s->faults).line > 0 || session_acting_line(s) > 0 ||
+                     session_repairing_process(s) != NOBODY;
     return (has_fault ? FUTURE_FAULT : 0) |
            (u->is_short || processes_await_event(s->processes, s->world) ? FUTURE_EVENT : 0);
 }

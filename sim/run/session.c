@@ -381,6 +381,27 @@ int session_acting_line(const session *s)
                                                                                         : 0;
 }
 
+static void note_outage(void *has_outage, outage)
+{
+    *(bool *)has_outage = true;
+}
+
+uint32_t session_repairing_process(const session *s)
+{
+    for (uint32_t i = 0; i < session_process_count(s); i++) {
+        process_status p;
+        if (process_status_of(s->processes, s->world, i, &p) &&
+            (p.step == PROCESS_CONTINUES || (p.step == PROCESS_WAITS && p.has_timeout)) &&
+            scenario_process_can_repair(s->scenario, i) &&
+            !world_is_paused(s->world, scenario_process_node(s->scenario, i))) {
+            bool has_outage = false;
+            world_each_outage(s->world, note_outage, &has_outage);
+            return has_outage ? i : NOBODY;
+        }
+    }
+    return NOBODY;
+}
+
 void session_drain(session *s)
 {
     for (uint32_t i = 0; i < s->load_count; i++) {

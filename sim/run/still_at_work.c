@@ -531,6 +531,13 @@ char *execution_why_still_at_work(const execution *x)
                                "wait: set a longer `duration`, and give each every() an `until_`",
                                request);
     }
+    const uint32_t repairer = session_repairing_process(s);
+    if (repairer != NOBODY) {
+        return g_strdup_printf(
+            "dasim has stopped %s, whose act() can still lead to a repair: set a "
+            "`duration` that includes it",
+            scenario_process_name(s->scenario, repairer));
+    }
     char *stopped = why_process_can_matter(x);
     if (stopped) {
         return stopped;

@@ -271,17 +271,40 @@ static int checked_ipairs(lua_State *lua)
     return safe_call_wrapped(lua);
 }
 
+static bool stands_for_table(lua_State *lua)
+{
+    const bool does =
+        lua_isuserdata(lua, 1) && luaL_getmetafield(lua, 1, SANDBOX_IS_TABLE) != LUA_TNIL;
+    lua_pop(lua, does);
+    return does;
+}
+
+static int type_name(lua_State *lua)
+{
+    luaL_checkany(lua, 1);
+    lua_pushstring(lua, stands_for_table(lua) ? "table" : luaL_typename(lua, 1));
+    return 1;
+}
+
+static int get_metatable(lua_State *lua)
+{
+    if (!stands_for_table(lua))
+        return constant_get_metatable(lua);
+    lua_pushnil(lua);
+    return 1;
+}
+
 void safe_base_open(lua_State *lua)
 {
-    static const char *const harmless[] = {"assert",       "error",    "getmetatable",
-                                           "ipairs",       "rawequal", "rawget",
-                                           "rawlen",       "rawset",   "select",
-                                           "setmetatable", "tonumber", "type",
-                                           "_VERSION",     NULL};
+    static const char *const harmless[] = {"assert",   "error",        "getmetatable", "ipairs",
+                                           "rawequal", "rawget",       "rawlen",       "rawset",
+                                           "select",   "setmetatable", "tonumber",     "_VERSION",
+                                           NULL};
     static const luaL_Reg own[] = {{"pcall", protected_call},
                                    {"xpcall", protected_call_with_handler},
                                    {"print", print},
                                    {"tostring", to_string},
+                                   {"type", type_name},
                                    {NULL, NULL}};
     static const luaL_Reg wrappers[] = {{"rawset", set_raw},
                                         {"rawget", read_raw},
@@ -289,7 +312,7 @@ void safe_base_open(lua_State *lua)
                                         {"setmetatable", set_metatable},
                                         {"tonumber", to_number},
                                         {"ipairs", checked_ipairs},
-                                        {"getmetatable", constant_get_metatable},
+                                        {"getmetatable", get_metatable},
                                         {NULL, NULL}};
     /* luaopen_base() fills the table of globals, so this function replaces that table at its end.
      * */

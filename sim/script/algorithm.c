@@ -493,6 +493,41 @@ static void read_services(const reader *r, dasim_algorithm *a)
     a->uses = read_uses(r);
 }
 
+/* Only the tables of the last declarations are watched, so that many of them need little time. */
+static guint first_watched(const GPtrArray *all)
+{
+    return all->len - MIN(all->len, STACK_MAX);
+}
+
+static uint64_t sum_of_argument(lua_State *L, const algorithm_declaration *d)
+{
+    lua_rawgeti(L, LUA_REGISTRYINDEX, d->argument);
+    return tables_checksum(L);
+}
+
+/* A change before a further call can be meant for that call, to declare a variant. */
+static void accept_changes(lua_State *L)
+{
+    const GPtrArray *all = script_of(L)->algorithms;
+    for (guint i = first_watched(all); i < all->len; i++) {
+        algorithm_declaration *d = all->pdata[i];
+        d->argument_sum = sum_of_argument(L, d);
+    }
+}
+
+void algorithms_refuse_late_change(lua_State *L)
+{
+    const GPtrArray *all = script_of(L)->algorithms;
+    for (guint i = all->len; i-- > first_watched(all);) {
+        const algorithm_declaration *d = all->pdata[i];
+        if (sum_of_argument(L, d) != d->argument_sum) {
+            fail_at(L, d->line,
+                    "a table in algorithm { ... } is changed after this call, which has no effect "
+                    "on the algorithm; call algorithm() when its tables are complete");
+        }
+    }
+}
+
 static int make_algorithm(lua_State *L)
 {
     /* A page has them twice for each place in the stack, and needs 6 bytes for some characters. */
@@ -542,7 +577,10 @@ static int make_algorithm(lua_State *L)
                 "maximum",
                 TEXTS_MAX >> 10);
     }
+    lua_pushvalue(L, 1);
+    d->argument = luaL_ref(L, LUA_REGISTRYINDEX);
     g_ptr_array_add(script_of(L)->algorithms, d);
+    accept_changes(L);
     component_maker_push(L, a);
     return 1;
 }

@@ -231,6 +231,13 @@ static void add_fields(lua_State *L, const lua_component *c, const shape *s, lua
     }
 }
 
+static int refuse_pairs(lua_State *L)
+{
+    fail_at(L, line_of_caller(L),
+            "pairs() cannot list the fields of `me`; read or copy those that you need, as in "
+            "{ term = me.term }");
+}
+
 void me_open(lua_State *L, lua_component *c)
 {
     static const struct {
@@ -259,6 +266,10 @@ void me_open(lua_State *L, lua_component *c)
     lua_newtable(L);
     lua_pushcclosure(L, me_get, 2);
     lua_setfield(L, -2, "__index");
+    lua_pushcfunction(L, refuse_pairs);
+    lua_setfield(L, -2, "__pairs");
+    lua_pushboolean(L, true);
+    lua_setfield(L, -2, SANDBOX_IS_TABLE);
     lua_pushboolean(L, 0);
     lua_setfield(L, -2, "__metatable");
     lua_setmetatable(L, -2);

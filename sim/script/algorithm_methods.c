@@ -80,6 +80,10 @@ static uint32_t body_of(lua_State *L, lua_component *c, int index, const shape *
     memset(c->bytes->data + first, 0, size);
     if (lua_isnoneornil(L, index)) {
         shape_fill(s, c->bytes->data + first, 0);
+    } else if (lua_rawequal(L, index, 1)) {
+        fail_at(L, line_of_caller(L),
+                "`me` cannot be the body of %s; write a table of fields, as in { term = me.term }",
+                s->name);
     } else {
         value_store(L, index, s->name, s, c->bytes->data + first, 0, c->self->nodes);
         time_watch_send(&c->script->time_watch, c->bytes->data + first);

@@ -119,6 +119,15 @@ static void mark_assigned(const body *b)
     }
 }
 
+static bool has_tail_call(const body *b)
+{
+    bool has = false;
+    for (size_t n = 0; n < b->count; n++) {
+        has |= decode(b, n).operation == OP_TAILCALL;
+    }
+    return has;
+}
+
 /* A tail call is followed by an OP_RETURN with any number of values. */
 static bool returns_value(const body *b)
 {
@@ -179,6 +188,7 @@ static void read_function(input *in, const variable *enclosing, body *parent, si
         take_string(in);
     }
     in->returns_value = b.is_outermost && returns_value(&b);
+    in->has_tail_call = b.is_outermost && has_tail_call(&b);
     if (in->only_marks) {
         mark_assigned(&b);
     } else {
@@ -237,4 +247,9 @@ void bytecode_read(lua_State *L, void (*report)(void *context, const fact *f), v
 bool bytecode_returns_value(lua_State *L)
 {
     return read_all(L, NULL, NULL).returns_value;
+}
+
+bool bytecode_has_tail_call(lua_State *L)
+{
+    return read_all(L, NULL, NULL).has_tail_call;
 }

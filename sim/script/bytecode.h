@@ -122,5 +122,7 @@ typedef struct fact {
 void bytecode_read(lua_State *L, void (*report)(void *context, const fact *f), void *context);
 /* Does that function itself have a `return` with a value? */
 bool bytecode_returns_value(lua_State *L);
+/* Does it have a `return f(...)`? */
+bool bytecode_has_tail_call(lua_State *L);
 
 #endif

@@ -687,6 +687,14 @@ static bool stores_same_key(decoded read, decoded write)
                                                write.operation == OP_SETFIELD && write.b == read.c;
 }
 
+/* Does instruction n store a field of another table in a field, as { yes = m.yes } does? */
+static bool copies_field(const body *b, size_t n)
+{
+    const decoded store = decode(b, n), read = decode(b, n - 1);
+    return store.operation == OP_SETFIELD && !store.k && read.operation == OP_GETFIELD &&
+           read.a == store.c;
+}
+
 bool flow_fills_entry(const body *b, size_t test)
 {
     const decoded i = decode(b, test), read = decode(b, test - 1);
@@ -702,22 +710,28 @@ bool flow_fills_entry(const body *b, size_t test)
         }
     }
     if (is_operand) {
-        return stores_same_key(read, decode(b, end)) && decode(b, end).c == i.a &&
-               decode(b, end - 1).operation == OP_GETFIELD;
+        bool has_value = decode(b, end - 1).operation == OP_GETFIELD;
+        for (size_t n = test + 3; n < end; n++) {
+            has_value |= copies_field(b, n);
+        }
+        return stores_same_key(read, decode(b, end)) && decode(b, end).c == i.a && has_value;
     }
     if (read.operation != OP_GETTABLE) {
         return false;
     }
-    bool stores_value = false;
+    bool stores_value = false, has_table = false, copies = false;
     uint32_t stores = 0;
     for (size_t n = test + 2; n < end; n++) {
         const decoded each = decode(b, n);
-        if (flow_is_test(each) || each.operation == OP_NEWTABLE ||
+        if (flow_is_test(each) ||
             (each.operation >= OP_GETUPVAL && each.operation <= OP_GETTABUP)) {
             return false;
         }
         stores += each.operation == OP_SETTABLE || each.operation == OP_SETFIELD;
         stores_value |= each.operation == OP_SETTABLE && !each.k; /* k: it stores a constant */
+        has_table |= each.operation == OP_NEWTABLE;
+        copies |= copies_field(b, n);
     }
-    return (stores_value || stores > 1) && !jumps_into(b, test, test + 2, test + 2);
+    return (has_table ? copies : stores_value || stores > 1) &&
+           !jumps_into(b, test, test + 2, test + 2);
 }

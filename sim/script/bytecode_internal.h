@@ -15,6 +15,7 @@ typedef struct input {
     void *context;
     bool only_marks; /* nothing is reported; functions only mark the variables that they assign */
     bool returns_value; /* the outermost function can do so */
+    bool has_tail_call; /* it has `return f(...)` */
 } input;
 
 typedef struct text {

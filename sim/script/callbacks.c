@@ -120,6 +120,22 @@ static bool is_timing(lua_State *L, int index)
     return h ? action_sets_timing(&h->plan.action) : is_one_of(L, index, timing_names);
 }
 
+static const char *const repair_names[] = {"recover", "resume", "mend", "heal", "set_links", NULL};
+
+static void look_for_repair(data_search *search, const fact *f)
+{
+    search->has_reached_goal |= can_read_one_of(f, repair_names);
+}
+
+/* An action that can end an outage, or a function that makes such actions. */
+static bool is_repair(lua_State *L, int index)
+{
+    const unsigned kinds = 1u << ACTION_RECOVER | 1u << ACTION_RESUME | 1u << ACTION_MEND |
+                           1u << ACTION_HEAL | 1u << ACTION_QUALITY;
+    const action_handle *h = handle_at(L, index, HANDLE_ACTION);
+    return h ? kinds >> h->plan.action.kind & 1 : is_one_of(L, index, repair_names);
+}
+
 static void look_for_random(data_search *search, const fact *f)
 {
     static const char *const math[] = {"math", NULL};
@@ -202,6 +218,25 @@ static void choose_streams(lua_State *L)
         callback->random.id = stream_of(script_of(L), i);
     }
     lua_pop(L, 1);
+}
+
+/* Each find begins the search anew, so after some of them, all further processes count. */
+int callbacks_find_repairing(lua_State *L)
+{
+    enum { FINDS_MAX = 16 };
+    const script *s = script_of(L);
+    const source text = {s->text.text, s->text.size}; /* it is read once */
+    if (!source_mentions(&text, "act")) {
+        return 0;
+    }
+    data_search search = {L, look_for_repair, .follows_fields = true, .is_goal = is_repair};
+    data_search_begin(&search);
+    for (uint32_t i = 0, finds = 0; i < s->out->process_count; i++) {
+        process_handle *h = s->processes[i];
+        h->can_repair = finds >= FINDS_MAX || reaches_goal(&search, h->function);
+        finds += h->can_repair;
+    }
+    return 0;
 }
 
 int callbacks_find_acting(lua_State *L)
@@ -427,6 +462,23 @@ const language_function callback_functions[] = {
 
 /* -------------------------------------------------------------------------- called by the run */
 
+/* For call_function(), with the two results on top of the stack, and the record below them. The
+ * result of a last call, as in `return pcall(f)`, can be a text that nobody has meant as a reason. */
+static bool has_returned_reason(lua_State *L, bool has_record)
+{
+    const bool is_first = lua_type(L, -2) == LUA_TSTRING;
+    if (is_first && (strchr(string_at(L, -2), ' ') || (has_record && lua_rawequal(L, -1, -3)))) {
+        return true;
+    }
+    if (!is_first && (lua_toboolean(L, -2) || lua_type(L, -1) != LUA_TSTRING)) {
+        return false;
+    }
+    lua_rawgeti(L, LUA_REGISTRYINDEX, lua_tointeger(L, 1));
+    const bool is_own = !lua_iscfunction(L, -1) && !bytecode_has_tail_call(L);
+    lua_pop(L, 1);
+    return is_own;
+}
+
 /* Argument 1 is the reference of a function, 2 its record or NULL, 3 the line of on() or 0. */
 static int call_function(lua_State *L)
 {
@@ -440,9 +492,7 @@ static int call_function(lua_State *L)
         lua_pushvalue(L, -2);
     }
     lua_call(L, r ? 1 : 0, 2);
-    /* A single word can be the result of a last call, which nobody has meant as a reason. */
-    if (lua_type(L, -2) == LUA_TSTRING &&
-        (strchr(string_at(L, -2), ' ') || (r && lua_rawequal(L, -1, -3)))) {
+    if (has_returned_reason(L, r != NULL)) {
         lua_Debug function;
         lua_rawgeti(L, LUA_REGISTRYINDEX, lua_tointeger(L, 1));
         lua_getinfo(L, ">S", &function);

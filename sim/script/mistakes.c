@@ -481,6 +481,23 @@ static void find_unused_part(const script *s)
     }
 }
 
+/* function on_boot(me) ... end, outside of algorithm { ... } */
+static void find_unused_handler(const script *s)
+{
+    static const char *const keys[] = {"on_boot",    "on_request", "on_indication",
+                                       "on_message", "on_timer",   "on_any"};
+    size_t budget = SOURCE_BUDGET;
+    const source text = {s->text.text, s->text.size, &budget};
+    for (size_t i = 0; i < G_N_ELEMENTS(keys) && s->algorithms->len > 0; i++) {
+        const size_t at = source_unread_function(&text, keys[i]);
+        if (at != SOURCE_NOWHERE && s->out->unused_name == NULL) {
+            s->out->unused_name = keys[i];
+            s->out->unused_line = source_line(&text, at);
+            s->out->unused_hint = "; handlers belong in algorithm { ... }";
+        }
+    }
+}
+
 /* For tables[param("topology", "line")], after a --set with a wrong name. */
 static void find_missing_choice(const script *s, const source *text, const source_variable *v)
 {
@@ -751,6 +768,7 @@ int find_mistakes(lua_State *L)
 {
     data_check_closed(L);
     refuse_late_change(L);
+    algorithms_refuse_late_change(L);
     refuse_repeated_key(L);
     refuse_or_constant(L);
     refuse_counting_loop(L);
@@ -761,6 +779,7 @@ int find_mistakes(lua_State *L)
     refuse_misread_operands(L);
     refuse_key_outside(&variables);
     find_unused_variable(script_of(L));
+    find_unused_handler(script_of(L));
     find_unused_part(script_of(L));
     find_missing_key(script_of(L));
     find_unseen_count(script_of(L));

@@ -288,6 +288,7 @@ void scenario_resume(scenario *of, const world *w, uint32_t process, const answe
     s->actions = actions;
     s->running = h;
     h->has_acted = false;
+    h->next_method = NULL;
     s->answer = *last;
     s->next = next;
     h->has_asked_time &= last->at_once;
@@ -398,6 +399,16 @@ int scenario_process_surprise_line(const scenario *of, uint32_t process)
 bool scenario_process_serves(const scenario *of, uint32_t process)
 {
     return of->script->processes[process]->serves;
+}
+
+bool scenario_process_can_repair(const scenario *of, uint32_t process)
+{
+    return of->script->processes[of->script->processes[process]->family]->can_repair;
+}
+
+const char *scenario_process_next_method(const scenario *of, uint32_t process)
+{
+    return of->script->processes[process]->next_method;
 }
 
 int scenario_process_line(const scenario *of, uint32_t process)

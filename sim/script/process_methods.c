@@ -46,6 +46,7 @@ script *method_script(lua_State *L, const char *method)
         fail_self(L, method);
     }
     if (s->running->has_acted && lua_isyieldable(L)) { /* the actions come before this call */
+        s->running->next_method = method;
         method_stop(L, method, (operation){OPERATION_SLEEP, .timeout = -1}, call_again);
     }
     sandbox_open_constants(L);

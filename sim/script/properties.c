@@ -72,7 +72,7 @@ typedef struct answer_of_check {
     const own_property *of;
     char *reason; /* NULL: the property holds */
     measured_value value;
-    const operation_entry *shown;
+    moment_of_run shown; /* the record that it has returned; record 0: none */
     bool reads_nodes, changes_data;
 } answer_of_check;
 
@@ -113,8 +113,9 @@ static int ask_function(lua_State *L)
             "as a string",
             of->head.name, describe(L, -2, found));
     }
-    a->shown = run_record(L, -1);
-    if (a->shown == NULL && !lua_isnil(L, -1)) {
+    const operation_entry *entry = run_record(L, -1);
+    a->shown = entry ? (moment_of_run){entry->number, entry->at} : record_moment(L, -1);
+    if (a->shown.record == 0 && !lua_isnil(L, -1)) {
         fail_at(L, of->line, "property '%s' returned %s after the reason, but %s", of->head.name,
                 describe(L, -1, found),
                 of->is_invariant ? "with at = \"any\" it must return only the reason"
@@ -222,9 +223,9 @@ static void check_moment(own_check *c, const world *w, uint64_t number, int64_t 
 {
     answer_of_check a;
     if (c->violation.verdict != VERDICT_VIOLATED && ask(c, w, &a) && a.reason) {
-        c->violation =
-            (finding){VERDICT_VIOLATED, a.shown ? a.shown->number : number,
-                      a.shown ? a.shown->at : at, g_string_free(sentence_at(&a, at), FALSE)};
+        c->violation = (finding){VERDICT_VIOLATED, a.shown.record > 0 ? a.shown.record : number,
+                                 a.shown.record > 0 ? a.shown.at : at,
+                                 g_string_free(sentence_at(&a, at), FALSE)};
         c->violation.is_final = true;
     }
 }
@@ -294,15 +295,14 @@ static finding find_at_end(own_check *c, const world *w, run_end end)
                     ? "checked only at the end of the run, because its `at` has matched no record"
                     : NULL)};
     }
-    if (a.shown && !c->of->head.liveness && !end.cuts_event) {
+    if (a.shown.record > 0 && !c->of->head.liveness && !end.cuts_event) {
         /* At the time of the record, the nodes had other states, or a call has found nothing. */
         GString *text =
-            a.reads_nodes || c->of->has_at ? sentence(&a, at_end) : sentence_at(&a, a.shown->at);
-        return (finding){VERDICT_VIOLATED, a.shown->number, a.shown->at,
-                         g_string_free(text, FALSE)};
+            a.reads_nodes || c->of->has_at ? sentence(&a, at_end) : sentence_at(&a, a.shown.at);
+        return (finding){VERDICT_VIOLATED, a.shown.record, a.shown.at, g_string_free(text, FALSE)};
     }
-    return finding_at_end(end, a.shown ? a.shown->number : world_records(w),
-                          a.shown ? a.shown->at : world_now(w), sentence(&a, at_end));
+    return finding_at_end(end, a.shown.record > 0 ? a.shown.record : world_records(w),
+                          a.shown.record > 0 ? a.shown.at : world_now(w), sentence(&a, at_end));
 }
 
 static void own_judge(void *self, const world *w, run_end end, finding *result)

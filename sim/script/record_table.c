@@ -223,6 +223,26 @@ void record_push(lua_State *L, const world *w, const record *r)
     protect_names(L, &record_key, get_missing);
 }
 
+moment_of_run record_moment(lua_State *L, int index)
+{
+    const int top = lua_gettop(L), table = lua_absindex(L, index);
+    const world *w = script_of(L)->world;
+    moment_of_run moment = {0};
+    lua_rawgetp(L, LUA_REGISTRYINDEX, &record_key);
+    if (lua_istable(L, table) && lua_getmetatable(L, table) && lua_rawequal(L, -1, -2)) {
+        lua_getfield(L, table, "number");
+        lua_getfield(L, table, "at");
+        const uint64_t number = (uint64_t)lua_tointeger(L, -2);
+        const quantity_handle *at = handle_at(L, -1, HANDLE_QUANTITY);
+        if (number <= world_records(w) && at && at->quantity.value >= 0 &&
+            at->quantity.value <= world_now(w)) {
+            moment = (moment_of_run){number, at->quantity.value};
+        }
+    }
+    lua_settop(L, top);
+    return moment;
+}
+
 /* ------------------------------------------------------------- comparisons that are never true */
 
 static void check_kind(lua_State *L, const fact *f)

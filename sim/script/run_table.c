@@ -506,7 +506,12 @@ static int entries(lua_State *L)
     part p = part_at(L, 1);
     if (p.kind != PART_LIST && p.kind != PART_NODES) {
         fail_at(L, line_of_caller(L),
-                "pairs() works with a list of `run`, for example run.history");
+                p.kind == PART_RUN ? "pairs() works with a list of `run`, for example run.history"
+                : p.kind == PART_NODE
+                    ? "pairs() cannot list the fields of a node; read or copy those that you need, "
+                      "as in { term = node.term }"
+                    : "pairs() cannot list the fields of an operation; read those that you need. "
+                      "An operation never changes, so it needs no copy");
     }
     lua_pushvalue(L, 1);
     lua_pushcclosure(L, next_entry, 1);
@@ -591,6 +596,8 @@ void run_open(lua_State *L)
     part_push(L, PART_RUN, 0);
     lua_newtable(L);
     luaL_setfuncs(L, methods, 0);
+    lua_pushboolean(L, true);
+    lua_setfield(L, -2, SANDBOX_IS_TABLE);
     lua_pushboolean(L, 0);
     lua_setfield(L, -2, "__metatable");
     lua_setmetatable(L, -2);

@@ -300,6 +300,10 @@ static bool run_file(script *s, GError **error)
         lua_pushcfunction(s->L, check_read_only);
         ran = sandbox_call(s->box, 0, 0, SANDBOX_LOAD_INSTRUCTIONS, &cause);
     }
+    if (ran && s->out->process_count > 0) {
+        lua_pushcfunction(s->L, callbacks_find_repairing);
+        ran = sandbox_call(s->box, 0, 0, SANDBOX_LOAD_INSTRUCTIONS, &cause);
+    }
     if (ran && s->record_callbacks->len + s->functions->len > 0) {
         lua_pushcfunction(s->L, callbacks_find_acting);
         ran = sandbox_call(s->box, 0, 0, SANDBOX_LOAD_INSTRUCTIONS, &cause);

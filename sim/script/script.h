@@ -10,6 +10,7 @@
 #define DASIM_SCRIPT_SCRIPT_H
 
 #include "base/map.h"
+#include "observe/moment.h"
 #include "sandbox/sandbox.h"
 #include "script/scenario.h"
 #include "script/source.h"
@@ -184,10 +185,12 @@ typedef struct process_handle {
     uint32_t index;        /* among the processes of its node, as in a dasim_call */
     uint32_t family;       /* number of the process of the scenario from which it was forked */
     bool on_recover;
-    bool has_acted;     /* it has called act() since it last continued */
-    bool serves;        /* it has called p:serve() */
-    const char *taken;  /* service that another client of the node uses */
-    int function, self; /* references in Lua's registry */
+    bool has_acted;          /* it has called act() since it last continued */
+    bool can_repair;         /* of a family: its function can reach an action that ends an outage */
+    bool serves;             /* it has called p:serve() */
+    const char *next_method; /* "lock": it waits for its act() before this call; or NULL */
+    const char *taken;       /* service that another client of the node uses */
+    int function, self;      /* references in Lua's registry */
     sandbox_thread thread;
     struct held_resource *held; /* resources that it holds: see process_operations.c */
     lock_outcome last_outcome;  /* of its last p:lock, p:try_lock or p:unlock of a resource */
@@ -557,7 +560,8 @@ void body_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out);
 /* Returns the name of a request or an indication of any algorithm. */
 const char *operation_resolve(lua_State *L, int line, const char *wanted);
 void callbacks_resolve(lua_State *L);
-int callbacks_find_acting(lua_State *L); /* sets `can_act` and `on_steers_processes` */
+int callbacks_find_acting(lua_State *L);    /* sets `can_act` and `on_steers_processes` */
+int callbacks_find_repairing(lua_State *L); /* sets `can_repair` of the processes */
 /* Reads the result of the function of measure(), which is in this line. */
 void measured_take(lua_State *L, int index, const char *name, int line, measured_value *value);
 void properties_resolve(lua_State *L);
@@ -641,6 +645,8 @@ void run_check_equal_to_number(lua_State *L, int index);
 
 /* Pushes a record as a table, for functions of on(). */
 void record_push(lua_State *L, const world *w, const record *r);
+/* Of a table that record_push() has made. Record 0: it is another value, or has been changed. */
+moment_of_run record_moment(lua_State *L, int index);
 /* Fails if the function for on() with this reference compares a field of its argument with a value
  * that no record has. */
 void record_check_comparisons(lua_State *L, int function);

@@ -118,6 +118,8 @@ bool source_mentions(const source *s, const char *name);
 bool source_mentions_member(const source *s, const char *name);
 /* Returns true if the source can read a variable of this name, also through _G or _ENV. */
 bool source_reads(const source *s, const char *name);
+/* The offset of `function name(`, if no other place can read this name; else SOURCE_NOWHERE. */
+size_t source_unread_function(const source *s, const char *name);
 
 typedef struct source_variable {
     char name[64];

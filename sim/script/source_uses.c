@@ -575,18 +575,40 @@ bool source_mentions_member(const source *s, const char *name)
     return source_is_spent(s);
 }
 
+/* Can the token `t`, which follows `last`, read the variable? */
+static bool token_reads(const source *s, const source_token *last, const source_token *t,
+                        const char *name)
+{
+    return token_is(s, t, "_G") || token_is(s, t, "_ENV") ||
+           (token_is(s, t, name) && !token_is(s, last, "local") && !token_selects(s, last) &&
+            !token_is_assigned(s, t));
+}
+
 bool source_reads(const source *s, const char *name)
 {
     source_token t, last = {0};
     for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t);
          at = t.at + t.size, last = t) {
-        if (token_is(s, &t, "_G") || token_is(s, &t, "_ENV") ||
-            (token_is(s, &t, name) && !token_is(s, &last, "local") && !token_selects(s, &last) &&
-             !token_is_assigned(s, &t))) {
+        if (token_reads(s, &last, &t, name)) {
             return true;
         }
     }
     return source_is_spent(s);
+}
+
+size_t source_unread_function(const source *s, const char *name)
+{
+    source_token t, last = {0};
+    size_t found = SOURCE_NOWHERE;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t);
+         at = t.at + t.size, last = t) {
+        if (token_is(s, &last, "function") && token_is(s, &t, name)) {
+            found = t.at;
+        } else if (token_reads(s, &last, &t, name)) {
+            return SOURCE_NOWHERE;
+        }
+    }
+    return source_is_spent(s) ? SOURCE_NOWHERE : found;
 }
 
 bool source_has_key_with_colon(const source *s, int line, const char *name)

@@ -28,7 +28,7 @@ static uint32_t moves_of(const shape *s, uint32_t at)
 const char *view_words(lua_State *L, int index)
 {
     const view *v = view_at(L, index);
-    return v == NULL                      ? "a message or a part of `me`"
+    return v == NULL                      ? "`me`"
            : v->shape->kind == SHAPE_LIST ? "a list"
            : v->shape->kind == SHAPE_ROW  ? "a row such as per_node()"
                                           : "a message or a record";
@@ -578,6 +578,8 @@ static void prepare(lua_State *L, shape *s, const blocks *current, uint64_t valu
     lua_pushcfunction(L, refuse_to_join);
     lua_setfield(L, -2, "__concat");
     value_refuse_arithmetic(L);
+    lua_pushboolean(L, true);
+    lua_setfield(L, -2, SANDBOX_IS_TABLE);
     lua_pushboolean(L, 0);
     lua_setfield(L, -2, "__metatable");
     s->metatable = luaL_ref(L, LUA_REGISTRYINDEX);

@@ -192,6 +192,24 @@ Test (explain_mistakes, a_misspelt_assignment_in_a_callback_gets_a_remark) {
     expect_words(COUNTS_GRANTS("other = grants + 1"), "nothing reads it", false);
 }
 
+#define OUTER_HANDLER(entry)                                                                       \
+    "local function on_boot(me) end local a = algorithm { name = 'a', " entry " } "                \
+    "return scenario { nodes = 2, run = a {}, duration = '1s' }"
+
+Test (explain_mistakes, a_handler_outside_of_its_algorithm_gets_a_remark) {
+    expect_words(OUTER_HANDLER("on_boot = function() end"), "handlers belong in algorithm", true);
+    expect_words(OUTER_HANDLER("on_boot = on_boot"), "handlers belong in algorithm", false);
+}
+
+Test (explain_mistakes, a_property_can_return_a_record_that_on_has_kept) {
+    expect_words(
+        "local bad on('GRANT', function(e) bad = bad or e end) property('p', 'no GRANT', "
+        "function() if bad then return 'one came', bad end end) return scenario { "
+        "nodes = 2, run = mutex.coordinator {}, workload = lock_clients { clients = { 1 }, "
+        "think = '1ms', entries = 2 } }",
+        "record 7: \"no GRANT\" is false at 3.00 ms", true);
+}
+
 Test (explain_mistakes, a_function_in_a_variable_and_other_results_of_a_callback_are_no_mistakes) {
     expect_words("local limit, show = math.min, tostring "
                  "property('p', 'it holds', function() if limit == 0 then return 'no' end\n"

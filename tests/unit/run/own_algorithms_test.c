@@ -58,7 +58,8 @@ Test (own_algorithms, handlers_are_those_at_the_call_of_algorithm) {
     expect_notes("local timers = { t = function(me) me:note('first') end }\n"
                  "local a = algorithm { name = 'a', on_timer = timers,\n"
                  "  on_boot = function(me) me:arm('t', '1ms') end }\n"
-                 "timers.t = function(me) me:note('second') end" ONE_NODE,
+                 "timers.t = function(me) me:note('second') end\n"
+                 "local variant = algorithm { name = 'b', on_timer = timers }" ONE_NODE,
                  "first;");
 }
 

@@ -26,7 +26,7 @@ local function handle(me, m)
   for _ = 1, 100 do
     local arguments = { pick(fields), argument(), argument() }
     local _, result = pcall(pick(operations), table.unpack(arguments, 1, me:random(3)))
-    if type(result) == "userdata" then table.insert(fields, result) end
+    if type(result) == "userdata" or type(result) == "table" then table.insert(fields, result) end
   end
 end
 

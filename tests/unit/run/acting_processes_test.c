@@ -1,0 +1,40 @@
+/* Processes that call act(). */
+#include "explanations.h"
+
+#define PAUSED_WORKER(keys, operator)                                                              \
+    "return scenario { nodes = 2, run = channel.mailbox {}, " keys " processes = { "               \
+    "process(0, function(p) act(pause(1)) " operator " end), "                                     \
+    "process(1, function(p) p:sleep('1ms') p:note('done') end) } }"
+
+Test (acting_processes, can_end_a_pause_after_the_duration) {
+    expect_words(PAUSED_WORKER("duration = '1s',", "p:sleep('2s') act(resume(1))"),
+                 "every_process_ends inconclusive", true);
+    expect_words(PAUSED_WORKER("duration = '3s',", "p:sleep('2s') act(resume(1))"),
+                 "every_process_ends holds", true);
+}
+
+Test (acting_processes, do_not_excuse_a_pause_that_they_cannot_end) {
+    expect_words(PAUSED_WORKER("duration = '1s',", "p:sleep('2s')"), "every_process_ends violated",
+                 true);
+}
+
+Test (acting_processes, can_bring_back_the_coordinator_after_the_duration) {
+    expect_words("return scenario { nodes = 3, run = mutex.coordinator { coordinator = 0 }, "
+                 "duration = '1s', processes = { process(1, function(p) p:serve() "
+                 "act(pause(0)) p:sleep('1000s') act(resume(0)) end), "
+                 "process(2, function(p) p:sleep('1ms') p:lock(0) p:unlock(0) end) } }",
+                 "violated", false);
+}
+
+Test (acting_processes, are_shown_in_the_call_that_follows) {
+    expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
+                 "process(0, function(p) local m = p:mutex('m') act(pause(0)) p:lock(m) end) } }",
+                 "is in p:lock(...) on node 0, which stays paused", true);
+}
+
+Test (acting_processes, do_not_kill_a_child_that_has_ended) {
+    expect_words("return scenario { nodes = 1, run = channel.pipe {}, processes = { process(0, "
+                 "function(p) p:fork({ name = 'c' }, function(c) end) p:sleep('2ms') "
+                 "act(kill('c')) p:wait() end) } }",
+                 "did not happen", true);
+}
