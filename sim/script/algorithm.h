@@ -104,7 +104,7 @@ const dasim_algorithm *component_new(lua_State *L, const algorithm_declaration *
                                      const dasim_algorithm *const lower[USES_MAX],
                                      const dasim_use *expected);
 void component_free(lua_component *c);
-/* When the file has run: raises an error if it has changed a table after algorithm{} had read it. */
+/* When the file has run: raises an error if it has changed a table that algorithm{} has read. */
 void algorithms_refuse_late_change(lua_State *L);
 /* NULL: this algorithm of the stack is not in Lua. */
 const lua_component *component_in_lua(const script *s, const dasim_algorithm *a);

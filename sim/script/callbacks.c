@@ -463,7 +463,7 @@ const language_function callback_functions[] = {
 /* -------------------------------------------------------------------------- called by the run */
 
 /* For call_function(), with the two results on top of the stack, and the record below them. The
- * result of a last call, as in `return pcall(f)`, can be a text that nobody has meant as a reason. */
+ * result of a last call, as in `return pcall(f)`, can be a text that is not meant as a reason. */
 static bool has_returned_reason(lua_State *L, bool has_record)
 {
     const bool is_first = lua_type(L, -2) == LUA_TSTRING;
