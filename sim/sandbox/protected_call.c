@@ -71,6 +71,8 @@ static int on_error(lua_State *lua)
     sandbox_where(lua, s->where);
     s->has_asserted = sandbox_is_assertion(s, lua, 1);
     to_text(lua);
+    if (s->has_asserted && !lua_isstring(lua, -1)) /* assert(ok, why), if `why` is nil */
+        lua_pushliteral(lua, "assertion failed!");
     sandbox_continue(lua);
     return 1;
 }

@@ -273,8 +273,7 @@ static int checked_ipairs(lua_State *lua)
 
 static bool stands_for_table(lua_State *lua)
 {
-    const bool does =
-        lua_isuserdata(lua, 1) && luaL_getmetafield(lua, 1, SANDBOX_IS_TABLE) != LUA_TNIL;
+    const bool does = luaL_getmetafield(lua, 1, SANDBOX_IS_TABLE) != LUA_TNIL;
     lua_pop(lua, does);
     return does;
 }
@@ -288,6 +287,7 @@ static int type_name(lua_State *lua)
 
 static int get_metatable(lua_State *lua)
 {
+    luaL_checkany(lua, 1);
     if (!stands_for_table(lua))
         return constant_get_metatable(lua);
     lua_pushnil(lua);

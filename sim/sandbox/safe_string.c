@@ -175,7 +175,8 @@ void safe_string_open(lua_State *lua)
     lua_createtable(lua, 0, 2);
     lua_pushcfunction(lua, refuse_index);
     lua_setfield(lua, -2, "__index");
-    sandbox_protect(lua);
+    lua_pushboolean(lua, false); /* not sandbox_protect(): the table can still become constant */
+    lua_setfield(lua, -2, "__metatable");
     lua_setmetatable(lua, -2);
     set_metatable(lua);
     lua_setglobal(lua, "string");

@@ -144,8 +144,8 @@ void sandbox_open_pairs(lua_State *lua, int index);
 #define SANDBOX_CHECK_LIST "__check_list"
 /* A metamethod of a userdata that next() calls first if it has no key. It can raise an error. */
 #define SANDBOX_CHECK_NEXT "__check_next"
-/* A field in the metatable of a userdata that scripts use as a table. type() calls it "table", and
- * getmetatable() finds none, so that the usual functions for a deep copy do copy it. */
+/* A field in the metatable of a value that scripts use as a plain table. type() calls it "table",
+ * and getmetatable() finds none, so that the usual functions for a deep copy do copy it. */
 #define SANDBOX_IS_TABLE "__is_table"
 /* Hides the metatable on top of the stack from scripts. rawset() refuses tables that have it. */
 void sandbox_protect(lua_State *lua);

@@ -265,6 +265,7 @@ static dasim_message *read_messages(const reader *r, const char *key, shape **sh
         fail_value(L, -1, &p, "", "a table such as { REQUEST = { time = 0 }, REPLY = \"yes\" }");
     }
     int table = lua_gettop(L);
+    table_refuse_hidden_values(L, table, location_line(L, &p), key);
     size_t names = sandbox_keys(L, table);
     dasim_message *messages = script_allocate(L, (names + 1) * sizeof *messages);
     *shapes = script_allocate(L, (names + 1) * sizeof **shapes);
@@ -348,6 +349,7 @@ static void read_answers(const reader *r, const algorithm_declaration *d,
         fail_value(r->L, -1, &p, "", "a table such as { READ = \"READ_DONE\" }");
     }
     int table = lua_gettop(r->L);
+    table_refuse_hidden_values(r->L, table, location_line(r->L, &p), "answers");
     const reader all = reader_of_any_keys(r->L, table, &p, "answers");
     size_t count = sandbox_keys(r->L, table);
     for (size_t i = 1; i <= count; i++) {
@@ -505,27 +507,28 @@ static uint64_t sum_of_argument(lua_State *L, const algorithm_declaration *d)
     return tables_checksum(L);
 }
 
-/* A change before a further call can be meant for that call, to declare a variant. */
-static void accept_changes(lua_State *L)
+/* A change before a further declaration for the same service can be meant for that variant. */
+static void accept_changes(lua_State *L, const char *service)
 {
     const GPtrArray *all = script_of(L)->algorithms;
     for (guint i = first_watched(all); i < all->len; i++) {
         algorithm_declaration *d = all->pdata[i];
-        d->argument_sum = sum_of_argument(L, d);
+        if (g_strcmp0(d->algorithm.provides, service) == 0) {
+            d->argument_sum = sum_of_argument(L, d);
+        }
     }
 }
 
-void algorithms_refuse_late_change(lua_State *L)
+int algorithms_find_late_change(lua_State *L)
 {
     const GPtrArray *all = script_of(L)->algorithms;
-    for (guint i = all->len; i-- > first_watched(all);) {
+    for (guint i = first_watched(all); i < all->len; i++) {
         const algorithm_declaration *d = all->pdata[i];
         if (sum_of_argument(L, d) != d->argument_sum) {
-            fail_at(L, d->line,
-                    "a table in algorithm { ... } is changed after this call, which has no effect "
-                    "on the algorithm; call algorithm() when its tables are complete");
+            return d->line;
         }
     }
+    return 0;
 }
 
 static int make_algorithm(lua_State *L)
@@ -580,7 +583,7 @@ static int make_algorithm(lua_State *L)
     lua_pushvalue(L, 1);
     d->argument = luaL_ref(L, LUA_REGISTRYINDEX);
     g_ptr_array_add(script_of(L)->algorithms, d);
-    accept_changes(L);
+    accept_changes(L, a->provides);
     component_maker_push(L, a);
     return 1;
 }

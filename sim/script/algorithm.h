@@ -25,7 +25,7 @@ typedef struct algorithm_declaration {
     dasim_algorithm algorithm; /* first member; without what depends on the number of nodes */
     int line, line_of_promises;
     int argument;          /* of algorithm{}, as a reference in Lua's registry */
-    uint64_t argument_sum; /* its tables_checksum() at the last call of algorithm{} */
+    uint64_t argument_sum; /* its tables_checksum() at the call, or at that for a variant */
     shape *messages, *requests, *indications; /* records, by the index of the message */
     uint32_t message_count, request_count, indication_count;
     shape state, stable;
@@ -104,8 +104,8 @@ const dasim_algorithm *component_new(lua_State *L, const algorithm_declaration *
                                      const dasim_algorithm *const lower[USES_MAX],
                                      const dasim_use *expected);
 void component_free(lua_component *c);
-/* When the file has run: raises an error if it has changed a table that algorithm{} has read. */
-void algorithms_refuse_late_change(lua_State *L);
+/* When the file has run: the line of an algorithm{} whose tables it has changed since; 0: none. */
+int algorithms_find_late_change(lua_State *L);
 /* NULL: this algorithm of the stack is not in Lua. */
 const lua_component *component_in_lua(const script *s, const dasim_algorithm *a);
 

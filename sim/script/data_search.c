@@ -121,7 +121,9 @@ static void follow_fact(void *context, const fact *f)
         enqueue_field(s, lua_getupvalue(s->L, s->object, f->upvalue), f->name);
     } else if (f->kind == FACT_CALLS_METHOD) { /* a scenario can add functions to `string` */
         lua_getglobal(s->L, "string");
-        lua_getfield(s->L, -1, f->name);
+        sandbox_open_constant(s->L, -1);
+        lua_pushstring(s->L, f->name);
+        lua_rawget(s->L, -2); /* `string` has an error for the name "length" */
         enqueue(s, f->name);
         lua_pop(s->L, 1);
     }

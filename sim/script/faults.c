@@ -246,6 +246,7 @@ static int make_change(lua_State *L)
     if (lua_type(L, 3) != LUA_TTABLE) {
         fail_value(L, 3, &p, "", "a table of fields, for example { attack = false }");
     }
+    table_refuse_hidden_values(L, 3, p.line, "change");
     lua_pushnil(L);
     if (!lua_next(L, 3)) {
         fail_at(L, p.line, "change() needs a field to change, for example { attack = false }");

@@ -131,6 +131,7 @@ static int make_programs(lua_State *L)
         fail_value(L, 1, &p, "", "a table, for example %s", programs_example);
     }
     reader r = {L, 1, p.line, source_table(&script_of(L)->text, p.line, "programs"), "programs"};
+    table_refuse_hidden_values(L, 1, p.line, "programs");
     size_t count = sandbox_keys(L, 1);
     program *all = script_allocate(L, (count + 1) * sizeof *all);
     for (size_t i = 0; i < count; i++) {

@@ -764,11 +764,23 @@ static void refuse_late_change(lua_State *L)
     }
 }
 
+/* Only a remark: the file can restore a table, or prepare a variant that does not run. */
+static void find_late_change_of_algorithm(lua_State *L)
+{
+    const int line = algorithms_find_late_change(L);
+    if (line > 0) {
+        note_unused_part(L,
+                         g_strdup_printf("a table of the algorithm { ... } in line %d is changed "
+                                         "after this call, which has no effect on the algorithm",
+                                         line));
+    }
+}
+
 int find_mistakes(lua_State *L)
 {
     data_check_closed(L);
     refuse_late_change(L);
-    algorithms_refuse_late_change(L);
+    find_late_change_of_algorithm(L);
     refuse_repeated_key(L);
     refuse_or_constant(L);
     refuse_counting_loop(L);

@@ -77,6 +77,7 @@ static void body_read(const reader *r, pattern_plan *plan)
     if (lua_type(L, -1) != LUA_TTABLE) {
         fail_value(L, -1, &p, "", "a table of fields, for example { term = 2 }");
     }
+    table_refuse_hidden_values(L, lua_gettop(L), location_line(L, &p), "body");
     lua_pushnil(L);
     if (!lua_next(L, -2)) {
         fail_at(L, location_line(L, &p), "`body` needs a field, for example { term = 2 }");

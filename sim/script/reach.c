@@ -69,6 +69,7 @@ int case_function(const scenario_case *c)
 static const char *const *names_of(lua_State *L, const location *p)
 {
     int table = lua_absindex(L, -1);
+    table_refuse_inherited(L, table, location_line(L, p), "reach");
     size_t count = sandbox_keys(L, table);
     if (count > CASES_MAX) {
         fail_at(L, location_line(L, p), "reach has more than %d cases, which is the maximum",

@@ -4,6 +4,7 @@
 #include "script/comparisons.h"
 #include "script/script.h"
 #include "script/shape.h"
+#include "script/view.h"
 
 #include "observe/names.h"
 #include "text/nearest.h"
@@ -57,14 +58,19 @@ void field_push(lua_State *L, const dasim_field *field, int64_t value)
     }
 }
 
-/* The table on top of the stack calls `get` for keys that it does not have. `key`: where the
- * registry keeps the metatable. */
+/* The table on top of the stack calls `get` for keys that it does not have, and is compared
+ * and printed by its entries. `key`: where the registry keeps the metatable. */
 static void protect_names(lua_State *L, const char *key, lua_CFunction get)
 {
     if (lua_rawgetp(L, LUA_REGISTRYINDEX, key) == LUA_TNIL) {
         lua_pop(L, 1);
-        const luaL_Reg functions[] = {{"__index", get}, {NULL, NULL}};
+        const luaL_Reg functions[] = {{"__index", get},
+                                      {"__eq", value_records_are_equal},
+                                      {"__tostring", value_as_text},
+                                      {NULL, NULL}};
         luaL_newlib(L, functions);
+        lua_pushboolean(L, true);
+        lua_setfield(L, -2, SANDBOX_IS_TABLE);
         lua_pushvalue(L, -1);
         lua_rawsetp(L, LUA_REGISTRYINDEX, key);
     }

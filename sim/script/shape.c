@@ -110,6 +110,7 @@ static void take_record(lua_State *L, int index, const location *p, const char *
     }
     index = lua_absindex(L, index);
     luaL_checkstack(L, 8, "nested fields");
+    table_refuse_hidden_values(L, index, location_line(L, p), name ? name : "a record");
     size_t count = sandbox_keys(L, index);
     int keys = lua_gettop(L);
     reader r = reader_of_any_keys(L, index, p, name ? name : "a record");

@@ -170,6 +170,13 @@ void table_refuse_inherited(lua_State *L, int index, int line, const char *name)
     }
 }
 
+void table_refuse_hidden_values(lua_State *L, int index, int line, const char *name)
+{
+    if (table_inherits_values(L, index, NULL)) {
+        table_refuse_inherited(L, index, line, name);
+    }
+}
+
 static void copy_deeply(lua_State *L, int depth)
 {
     int from = lua_gettop(L);

@@ -52,7 +52,7 @@ static int make_ring(lua_State *L)
 {
     int count = lua_gettop(L);
     if (count > 1) {
-        fail_count(L, "ring()");
+        fail_count(L, "ring(), or ring { 0, 2, 1 } for a given order");
     }
     topology_handle *h = handle_new(L, HANDLE_TOPOLOGY, sizeof *h);
     h->shape.kind = TOPOLOGY_RING;

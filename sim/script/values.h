@@ -177,6 +177,8 @@ bool read_distribution(const reader *r, const char *key, dimension d, bool negat
 bool table_inherits_values(lua_State *L, int index, const char *const *keys);
 /* Raises an error if the table has __index: its values would be lost without a word. */
 void table_refuse_inherited(lua_State *L, int index, int line, const char *name);
+/* The same, but it may have a class with methods. */
+void table_refuse_hidden_values(lua_State *L, int index, int line, const char *name);
 /* Returns a reference to a copy of a table that is read later: a loop can use the same table again
  * with other values. */
 int table_keep_copy(lua_State *L, int index);

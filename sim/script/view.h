@@ -48,6 +48,11 @@ void value_mark_from_zero(lua_State *L, bool has_nodes);
 void value_mark_per_page(lua_State *L, bool has_nodes, uint32_t pages);
 /* The same for a list. */
 void value_mark_list(lua_State *L);
+/* __eq of a table that is compared by its entries. */
+int value_records_are_equal(lua_State *L);
+/* __tostring of views and copies: "{3, 1}", "{term = 2, value = 7}". The text is complete, because
+ * scripts compare such texts and use them as keys. */
+int value_as_text(lua_State *L);
 /* __index of such a list. It gives only methods. */
 int value_get_missing_of_list(lua_State *L);
 /* What kind of value a view refers to, for messages: "a list". */

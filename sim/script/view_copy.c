@@ -66,8 +66,8 @@ static int are_equal(lua_State *L)
     return 1;
 }
 
-/* __eq of records. They can be keys: a script can keep a set of the messages that it has seen. */
-static int are_records_equal(lua_State *L)
+/* Records can be keys: a script can keep a set of the messages that it has seen. */
+int value_records_are_equal(lua_State *L)
 {
     return are_equal(L);
 }
@@ -109,6 +109,8 @@ static void new_metatable(lua_State *L, lua_CFunction equal)
     lua_pushcfunction(L, value_as_text);
     lua_setfield(L, -2, "__tostring");
     value_refuse_arithmetic(L);
+    lua_pushboolean(L, true);
+    lua_setfield(L, -2, SANDBOX_IS_TABLE);
     lua_pushboolean(L, false); /* otherwise all nodes could share variables in it */
     lua_setfield(L, -2, "__metatable");
 }
@@ -126,7 +128,7 @@ static void push_metatable(lua_State *L, const shape *s)
         return;
     }
     lua_pop(L, 1);
-    new_metatable(L, are_records_equal);
+    new_metatable(L, value_records_are_equal);
     lua_pushlightuserdata(L, (void *)(uintptr_t)s);
     lua_pushcclosure(L, refuse_field, 1);
     lua_setfield(L, -2, "__index");

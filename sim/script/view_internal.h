@@ -41,9 +41,6 @@ const char *shape_words(const shape *s);
 /* The value at `index` for a leaf. */
 int64_t leaf_take(lua_State *L, int index, const char *name, const shape *s, uint32_t nodes);
 
-/* __tostring of views and copies: "{3, 1}", "{term = 2, value = 7}". The text is complete, because
- * scripts compare such texts and use them as keys. */
-int value_as_text(lua_State *L);
 /* Checks the arguments of count(). */
 bool count_has_test(lua_State *L);
 /* Replaces the function of count() and a value, on top of the stack, by the result of the call. */

@@ -104,14 +104,6 @@ static void record_refuse_unknown(lua_State *L, int index, const shape *s)
     lua_pop(L, 1);
 }
 
-/* For a table that lacks entries: they could be behind __index. */
-static void refuse_hidden_values(lua_State *L, int index, const char *name)
-{
-    if (table_inherits_values(L, index, NULL)) {
-        table_refuse_inherited(L, index, line_of_caller(L), name);
-    }
-}
-
 void list_check_length(lua_State *L, const shape *list, const unsigned char *bytes, uint32_t at,
                        const shape *other, uint32_t length)
 {
@@ -184,7 +176,7 @@ static void store_record(lua_State *L, int index, const char *name, const shape 
         record_refuse_unknown(L, index, s);
     }
     if (found < s->count) {
-        refuse_hidden_values(L, index, name);
+        table_refuse_hidden_values(L, index, line_of_caller(L), name);
     }
 }
 
@@ -210,7 +202,7 @@ static void store_row(lua_State *L, int index, const char *name, const shape *s,
                 s->count < nodes ? "; its module declares no room for more values" : "");
     }
     if (found < s->count) {
-        refuse_hidden_values(L, index, name);
+        table_refuse_hidden_values(L, index, line_of_caller(L), name);
     }
 }
 
@@ -228,7 +220,7 @@ static void refuse_other_keys(lua_State *L, int index, const char *name, uint32_
     bool has_own_length = luaL_getmetafield(L, index, "__len") != LUA_TNIL;
     lua_pop(L, has_own_length ? 1 : 0);
     if (length == 0 || has_own_length) {
-        refuse_hidden_values(L, index, name);
+        table_refuse_hidden_values(L, index, line_of_caller(L), name);
     }
     for (lua_pushnil(L); lua_next(L, index); lua_pop(L, 1)) {
         if (++keys > length) {
@@ -251,7 +243,9 @@ void value_require_list(lua_State *L, int index, const char *name)
     const lua_Integer length = luaL_len(L, index);
     for (lua_pushnil(L); lua_next(L, index); lua_pop(L, 1)) {
         sandbox_charge(L, 1);
-        if (lua_isinteger(L, -2) && (lua_tointeger(L, -2) < 1 || lua_tointeger(L, -2) > length)) {
+        if (lua_isinteger(L, -2) ? lua_tointeger(L, -2) < 1 || lua_tointeger(L, -2) > length
+                                 : length == 0 && lua_type(L, -2) == LUA_TSTRING &&
+                                       strcmp(string_at(L, -2), "n") != 0) {
             fail_at(L, line_of_caller(L), "%s has other keys than 1, 2, ..., but must be a list",
                     name);
         }

@@ -201,6 +201,36 @@ Test (explain_mistakes, a_handler_outside_of_its_algorithm_gets_a_remark) {
     expect_words(OUTER_HANDLER("on_boot = on_boot"), "handlers belong in algorithm", false);
 }
 
+#define CHANGED_HANDLER(more)                                                                      \
+    "local t = { t = function() end } local a = algorithm { name = 'a', provides = 'x', "          \
+    "on_timer = t } t.t = function(me) end " more                                                  \
+    " return scenario { nodes = 2, run = a {}, duration = '1s' }"
+
+Test (explain_mistakes, a_handler_that_is_replaced_too_late_gets_a_remark) {
+    const char *remark = "is changed after this call";
+    expect_words(CHANGED_HANDLER(""), remark, true);
+    expect_words(CHANGED_HANDLER("algorithm { name = 'b', provides = 'y' }"), remark, true);
+    expect_words(CHANGED_HANDLER("a = algorithm { name = 'b', provides = 'x', on_timer = t }"),
+                 remark, false);
+}
+
+Test (explain_mistakes, the_body_of_a_record_is_compared_and_printed_by_its_fields) {
+    expect_words("local a = algorithm { name = 'a', messages = { M = { v = 7 } }, on_message = { "
+                 "M = function() end }, on_boot = function(me) me:broadcast('M') end } "
+                 "local sent, text on({ sent = 'M' }, function(e) sent = e.body end) "
+                 "on('M', function(e) text = e.body == sent and tostring(e.body) end) "
+                 "property('p', 'x', function() return text or nil end) "
+                 "return scenario { nodes = 2, run = a {}, duration = '1s' }",
+                 "{v = 7}", true);
+}
+
+Test (explain_mistakes, an_assertion_can_have_nil_as_its_message) {
+    expect_words(
+        "local a = algorithm { name = 'a', on_boot = function(me) assert(me.id == 1, nil) end } "
+        "return scenario { nodes = 1, run = a {}, duration = '1s' }",
+        "the assertion `assert()` in line 1", true);
+}
+
 Test (explain_mistakes, a_property_can_return_a_record_that_on_has_kept) {
     expect_words(
         "local bad on('GRANT', function(e) bad = bad or e end) property('p', 'no GRANT', "

@@ -171,11 +171,14 @@ Test (lua_algorithm, a_new_value_can_refer_to_the_old_one) {
     gives("me.log = { { term = 1 }, { term = 2 } } local t = { me.log[2] } me.log = t " VALUE(
               "me.log[1].term .. #me.log .. type(t[1])"),
           "21table");
+    gives("local queue = { length = function() return 3 end } " VALUE("queue:length()"), "3");
     gives("local function copy(t) if type(t) ~= 'table' then return t end local c = {} "
           "for k, v in next, t do c[k] = copy(v) end return setmetatable(c, getmetatable(t)) end "
           "me.log = { { term = 1 } } local c = copy(me.log) c[1].term = 2 " VALUE(
               "me.log[1].term .. c[1].term"),
           "12");
+    gives(VALUE("tostring(getmetatable(me.neighbours)) .. tostring(getmetatable(me.log:sub(1)))"),
+          "nilnil");
 }
 
 Test (lua_algorithm, lists_can_be_sorted) {
