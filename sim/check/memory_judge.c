@@ -10,7 +10,7 @@
 
 #include <stdlib.h>
 
-enum { READS_MIN = 16, BEGINNING_MIN = 256 /* accesses */ };
+enum { READS_MIN = 16, BEGINNING_MIN = 256, BEGINNING_MAX = 1 << 16 /* accesses */ };
 
 /* For world_allows_check(): the preparation of an attempt. */
 enum { EFFORT_PER_ACCESS = 16 };
@@ -401,31 +401,38 @@ static uint64_t key_of(const memory_access *a)
     return a->value ^ (uint64_t)a->object << 40;
 }
 
+/* For each value of the first BEGINNING_MAX accesses, the index of its last write, or 0. */
+static map *find_last_writes(const memory_history *h)
+{
+    uint32_t total;
+    const memory_access *all = memory_history_accesses(h, &total);
+    map *last = map_new();
+    for (uint32_t i = 0; i < MIN(total, BEGINNING_MAX); i++) {
+        map_put(last, key_of(&all[i]), 0);
+    }
+    for (uint32_t i = 0; i < total; i++) {
+        if (all[i].is_write && map_find(last, key_of(&all[i]))) {
+            map_put(last, key_of(&all[i]), i);
+        }
+    }
+    return last;
+}
+
 /* The first `count` accesses, without the reads that a later write could explain. So an order that
  * explains the whole history also explains these. `count` is less than the number of accesses. */
-static GArray *beginning_of(const memory_history *h, memory_model model, uint32_t count)
+static GArray *beginning_of(const memory_history *h, memory_model model, uint32_t count,
+                            const map *last_writes)
 {
     uint32_t total;
     const memory_access *all = memory_history_accesses(h, &total);
     GArray *kept = g_array_new(FALSE, FALSE, sizeof *all);
-    map *written_later = map_new(); /* the values of the first accesses -> 0 or 1 */
-    int64_t is_written;
-    for (uint32_t i = 0; i < count; i++) {
-        map_put(written_later, key_of(&all[i]), false);
-    }
-    for (uint32_t i = count; i < total; i++) {
-        if (all[i].is_write && map_get(written_later, key_of(&all[i]), &is_written)) {
-            map_put(written_later, key_of(&all[i]), true);
-        }
-    }
     for (const memory_access *a = all; a < all + count; a++) {
         bool is_before = model == MEMORY_LINEARIZABLE && a->done_at < all[count].asked_at;
-        map_get(written_later, key_of(a), &is_written);
-        if (a->is_write || is_before || !is_written) {
+        const int64_t *last_write = map_find(last_writes, key_of(a));
+        if (a->is_write || is_before || *last_write < count) {
             g_array_append_vals(kept, a, 1);
         }
     }
-    map_free(written_later);
     return kept;
 }
 
@@ -436,15 +443,18 @@ static void find_early_violation(const memory_history *h, const world *w, memory
 {
     finding early = {.verdict = VERDICT_HOLDS};
     memory_history beginning = *h;
+    map *last_writes = find_last_writes(h);
     world_begin_check(w);
     for (uint32_t count = BEGINNING_MIN;
-         count < h->accesses->len && early.verdict != VERDICT_VIOLATED && world_allows_check(w, 0);
+         count < h->accesses->len && count <= BEGINNING_MAX && early.verdict != VERDICT_VIOLATED &&
+         world_allows_check(w, 0);
          count *= 4) {
         finding_clear(&early);
-        beginning.accesses = beginning_of(h, model, count);
+        beginning.accesses = beginning_of(h, model, count, last_writes);
         decide(&beginning, w, model, effort, &early);
         g_array_free(beginning.accesses, TRUE);
     }
+    map_free(last_writes);
     bool is_earlier = early.verdict == VERDICT_VIOLATED &&
                       (result->verdict != VERDICT_VIOLATED || early.record < result->record);
     finding_clear(is_earlier ? result : &early);

@@ -293,6 +293,20 @@ static bool can_fail_by_timing(const setbacks *s, const world *w)
     return can;
 }
 
+/* Can a message and its answer have taken longer than each duration among the parameters of a
+ * component, such as a lease? Then it can fail without any other fault. */
+static bool has_outlasted_timeouts(const setbacks *s, const world *w)
+{
+    const world_config *config = world_config_of(w);
+    const int64_t delay = setbacks_delays(s, w, 0).longest;
+    bool has = false;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const int64_t longest = component_longest_duration(&config->stack[i]);
+        has |= s->below >> i & 1 && longest > 0 && delay >= longest - delay;
+    }
+    return has;
+}
+
 static void prepend_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                              const suspects *found, GString *text)
 {
@@ -305,7 +319,9 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
                                      found->closest[0].closeness < FAULT_DIRECT;
     bool is_uncertain = wait->is_common || wait->has_earlier_cause || is_of_other_request ||
                         is_doubtful(found) || found->closest[0].is_doubtful || can_miss_message ||
-                        can_fail_by_timing(s, w);
+                        can_fail_by_timing(s, w) ||
+                        (found->count > 0 && !setback_lasts(w, &found->closest[0].record) &&
+                         has_outlasted_timeouts(s, w));
     char held[48];
     g_snprintf(held, sizeof held, " while it held resource %" PRIu32 "; ", wait->resource);
     size_t before = text->len;

@@ -353,7 +353,9 @@ const property single_token = {
     .detail = "If a node sends a token that it does not have, the message can repeat an earlier\n"
               "one. So it counts as another token only when its receiver holds it or sends it on.\n"
               "If that does not happen, the verdict is inconclusive if a token exists and the\n"
-              "message is the first of its sender, or only its fields differ from the last one.",
+              "message is the first of its sender, or only its fields differ from the last one.\n"
+              "A copy that a link makes is the same token. It counts only if a node accepts it\n"
+              "while another node has the token, or while the token is in flight again.",
     .reference = "G. Le Lann, \"Distributed Systems: Towards a Formal Approach\", IFIP Congress "
                  "1977",
     .reads_state = true,

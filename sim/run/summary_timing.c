@@ -957,6 +957,10 @@ static char *words_of_own_timing(uint32_t component, const run_result *r, moment
         /* with a fast answer, or with a timeout that dasim does not know */
         bool can_be_in_time = t.timeout == 0 || slowest.delay < t.timeout - least_delay(&t, r) ||
                               keeps_heartbeats_close(&t, slowest.delay, 1);
+        /* A component that needs timely messages only from some time on survives some slow ones. */
+        const uint32_t assumes =
+            component_assumes(t.config) & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY);
+        can_be_in_time |= assumes == DASIM_EVENTUALLY_TIMELY && !links_use_up_timeout(&t, r);
         g_string_append_printf(text, "%s%sthe slowest message took %s",
                                !is_alone        ? "; " ALSO_POSSIBLE
                                : can_be_in_time ? POSSIBLE_CAUSE

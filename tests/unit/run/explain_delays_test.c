@@ -476,3 +476,17 @@ Test (explain_delays, the_first_access_of_a_node_that_returns_does_not_hide_a_st
         "links = { link(0, 1, { latency = '2ms' }) } }",
         "time to recover 902 ms", true);
 }
+
+Test (explain_delays, that_outlast_a_lease_make_a_short_cut_only_a_possible_cause) {
+    expect_words("return scenario { nodes = 3, duration = '2s', run = mutex.coordinator { "
+                 "request_timeout = '30ms', lease = '150ms' }, workload = lock_clients { "
+                 "clients = { 1, 2 }, think = '20ms', hold = '10ms' }, faults = { "
+                 "at('200ms', set_links({ latency = '250ms' }, { from = 2, to = 0 })), "
+                 "at('400ms', cut(2, 0, { both = true, lasts = '100ms' })) } }",
+                 "possible cause: the link between nodes 2 and 0 was cut", true);
+}
+
+Test (explain_delays, of_one_message_are_only_a_possible_cause_for_raft) {
+    expect_words(MEMORY(RAFT, "delay('ACK', nth(3), '200ms'), at('500ms', partition({ 0 }))"),
+                 "possible cause: the slowest message took 201 ms", true);
+}
