@@ -11,6 +11,7 @@
  *   other, a delayed message that one of their nodes has missed counts like a lost one.
  * - A message that has needed only the usual time of its long link or route comes after all faults, and only if it was missed or has led to a violation of safety.
  *   That does not apply while a node of the violation still lacks it.
+ * - An answer that has come after a timeout, which has led to a second leader, counts even if it has needed its usual time.
  * - A message is not late for a violation of safety if it was sent at the same time: no latency would have been short enough.
  * - If a node crashes several times between the grants to two holders, the first crash comes first: it has lost the earlier grant.
  * - Of the messages in flight, one that was overtaken by the message that caused the violation comes first.
@@ -41,7 +42,7 @@
  */
 
 /* How much each kind of reason explains: the highest one is named. */
-const WEIGHTS = { named: 200, suspicion: 110, cutSends: 105, changed: 95, twice: 95, clock: 94, late: 90, overtaken: 90, violation: 88, dropped: 85, pause: 80, partition: 72, cut: 70, crash: 60, usualDrift: 50, longWay: 42, inFlight: 40 };
+const WEIGHTS = { named: 200, suspicion: 110, cutSends: 105, changed: 95, twice: 95, clock: 94, late: 90, overtaken: 90, violation: 88, dropped: 85, pause: 80, afterTimeout: 75, partition: 72, cut: 70, crash: 60, usualDrift: 50, longWay: 42, inFlight: 40 };
 const SAME_RATE = 0.1; /* rates of a clock that differ by at most this share are one drift */
 const USUAL_DRIFT = 1e6; /* ppb; a real clock has less, also while it is synchronised */
 
@@ -378,6 +379,14 @@ function isTwinOfCause(run, scene, m) {
 const isOnTime = (run, scene, m) => scene.isWaiting && run.kind[run.messageEnd[m]] === KIND.RECEIVE && usualOnLink(run, m) > 0 &&
     !isDelayed(run, m, run.at[run.messageEnd[m]] - run.at[run.messageSend[m]]);
 
+/* The timer that has led to a second leader, and has expired while its node waited for this answer. undefined: there is none. */
+function missedTimeout(run, scene, m) {
+    const sent = run.messageSend[m], end = run.messageEnd[m], to = run.peer[sent], question = run.cause[run.cause[sent]];
+    const isAnswer = run.kind[run.cause[sent]] === KIND.RECEIVE && run.node[question] === to;
+    return scene.isElection && !scene.isLasting && isAnswer
+        ? scene.steps.find((i) => run.kind[i] === KIND.TIMER && run.node[i] === to && run.cause[i] === run.cause[question] && i < end) : undefined;
+}
+
 /* Messages that were late, lost, changed or overtaken before the violation, or that are in flight at that moment. */
 function oddMessages(run, scene) {
     const { index, named } = scene, found = [], late = lateLatency(run), overtaking = findOvertaking(run);
@@ -421,6 +430,9 @@ function oddMessages(run, scene) {
             const isUnseen = !scene.isLasting && run.messageEnd[by] > scene.reach[to];
             const more = 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : isUnseen ? FORGOTTEN : 0);
             found.push({ kind: 'overtaken', m, by, index: end, weight: WEIGHTS.overtaken + more, at: run.at[end] });
+        } else if (isOver && !isDelayed(run, m, latency) && missedTimeout(run, scene, m) !== undefined) {
+            add('afterTimeout');
+            found.at(-1).timer = missedTimeout(run, scene, m);
         } else if (own === 0 && scene.reach[from] < 0 && !isDelayed(run, m, latency)) {
             continue;
         } else if (latency > late && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
@@ -862,7 +874,7 @@ function markOfReason(run, { kind, m, latency }) {
     return kind === 'changed' || (kind === 'late' && isDelayed(run, m, latency) && slowReceiver(run, m) < 0 && !hasSlowSender(run, m, latency)) ? kind : '';
 }
 
-function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
+function messageReason(run, { kind, m, by, latency, arrivals, timer }, violation) {
     const { message, receiver } = messageInWords(run, m), sent = run.messageSend[m], end = run.messageEnd[m];
     const usual = usualOnLink(run, m), to = receiver.replace(/,$/, '');
     /* The message can be a repetition, so the sentence must not deny that others of its kind have arrived. */
@@ -888,6 +900,7 @@ function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
         const { link, reason: why } = run.what[run.whatOf[end]], relay = why === 'relay down' ? link?.findLast((node) => isDown(run, node, end)) : undefined;
         return `${message} to ${receiver} was lost ${timeInWords(run.at[end])}${relay === undefined ? '' : `, because node ${relay} on its way was down`}`;
     }
+    case 'afterTimeout': return `${message} reached ${receiver} ${timeInWords(run.at[end])}, after its timeout ${timeInWords(run.at[timer])}`;
     case 'changed': return `${message} to ${receiver} was changed on its way`;
     case 'twice': return `${message} reached ${receiver} ${arrivals.length === 2 ? 'twice, the second' : `${arrivals.length} times, the last`} time ${timeInWords(arrivals.at(-1))}`;
     case 'overtaken': return `${run.what[run.whatOf[run.messageSend[by]]].label} from node ${run.node[sent]} overtook its ${message.replace(/ from node \d+$/, '')} on the way to ${to}`;

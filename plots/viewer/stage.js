@@ -148,11 +148,12 @@ function drawNode(pen, run, layout, node, looks) {
 
 const ROLE_SIGNS = { leader: '♛ leader', token_holder: '● token' };
 
-/* Above a node: its roles. Below: its place or process. */
+/* Above a node: its roles, in at most two lines. Below: its place or process. */
 function labelNode(pen, run, layout, node, looks) {
     const { x, y } = layout.at(node), { radius, size } = layout, line = 1.25 * size;
-    looks.roles.slice(0, 2).forEach((role, i) => writeLabel(pen, layout, ROLE_SIGNS[role] ?? inWords(role), x, y - radius - 0.95 * size - i * line,
-        { leader: colours.leader, token_holder: colours.token }[role] ?? colours.muted, '650', { node }));
+    const lines = [looks.roles.slice(0, 1), looks.roles.slice(1)].filter((roles) => roles.length > 0);
+    lines.forEach((roles, i) => writeLabel(pen, layout, roles.map((role) => ROLE_SIGNS[role] ?? inWords(role)).join(', '), x, y - radius - 0.95 * size - i * line,
+        { leader: colours.leader, token_holder: colours.token }[roles[0]] ?? colours.muted, '650', { node }));
     namesBelow(run, node).forEach((name, i) => writeLabel(pen, layout, name, x, y + radius + 0.95 * size + i * line, colours.ink, '600', { node }));
 }
 

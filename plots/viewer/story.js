@@ -6,7 +6,7 @@
 const STORY_ROWS = 160; /* entries in the page at the same time */
 const CAPTIONS_MAX = 3;
 const HELD_NAMED_MAX = 4; /* resources in the line below the caption */
-const BODIES_COMPARED_MAX = 100000; /* in longer runs, only messages whose words have no fields share a sentence */
+const BODIES_COMPARED_MAX = 100000; /* in longer runs, only messages whose words have no fields share a sentence, and only with one resource */
 
 /* What is in the page already: the list of `run` from entry `from` on, at entry `now`; the caption of a record. */
 const story = { run: null, from: -1, now: -1, captionOf: null, captionAt: -1, situationAt: -1 };
@@ -60,13 +60,20 @@ function isTold(run, index) {
         !isIdleSync(run, index);
 }
 
+/* What a message is about. Two tokens of different resources are not one token that goes to two nodes. */
+function topicOfMessage(run, index) {
+    const sent = run.kind[index] === KIND.LOST && run.cause[index] >= 0 ? run.cause[index] : index;
+    return ['resource', 'page', 'object'].map((field) => fieldOf(run, sent, field)).join();
+}
+
 /* Records with the same key at the same time can share a sentence. null: the record has its own. */
 function entryKey(run, index) {
     const kind = run.kind[index], what = run.whatOf[index], isLong = run.count > BODIES_COMPARED_MAX;
-    if (kind === KIND.SEND && run.what[what].words.includes('{')) {
-        return isLong ? null : `${what} ${run.node[index]} ${wordsOf(run, index)}`;
+    const isMessage = kind === KIND.SEND || kind === KIND.LOST;
+    if (isMessage && (run.about.resources > 1 || (kind === KIND.SEND && run.what[what].words.includes('{')))) {
+        return isLong || isBackground(run, index) ? null : `${what} ${run.node[index]} ${kind === KIND.SEND ? wordsOf(run, index) : ''} ${topicOfMessage(run, index)}`;
     }
-    if (kind === KIND.SEND || kind === KIND.LOST) {
+    if (isMessage) {
         return isBackground(run, index) ? null : what * run.nodes + run.node[index];
     }
     if (kind === KIND.CLOCK) {

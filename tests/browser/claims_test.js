@@ -64,6 +64,18 @@ function ownWordsAreKept() {
     equal(storyOf(run)[2], 'n0 reports lost', 'an operation of the scenario is not that of a lock with the same name');
 }
 
+function lateAnswersExplainTwoLeaders() {
+    const { before } = explanationOf(runOfText('short_timeout', `return scenario { nodes = 4, run = election.bully { timeout = "15ms" }, links = { latency = "10ms" },
+        faults = { at("1ms", crash(3)), at("2ms", elect(1)) }, duration = "500ms", expect = { one_leader_per_term = "holds" } }`));
+    claim(/^OK .*from node 2 reached node 1.* at 22\.0 ms, after its timeout at 17\.0 ms$/.test(before), 'an answer after a timeout explains more than the crash of the leader', before);
+}
+
+function resourcesAreKeptApart() {
+    const story = storyOf(runOfText('two_tokens', `return scenario { nodes = 3, resources = 2, run = mutex.suzuki_kasami {},
+        workload = lock_clients { clients = { 1, 2 }, hold = "5ms", entries = 1 } }`));
+    equal(story.filter((line) => line.includes('TOKEN')).map((line) => line.split(' TOKEN')[0]), ['n0 → n1', 'n0 → n2'], 'tokens of two resources are not one message to two nodes');
+}
+
 function rivalsAreThoseOfTheVerdict() {
     const election = (faults) => explanationOf(runOfText('terms', `local a = algorithm { name = "a", provides = "election", promises = { "one_leader_per_term" },
             on_request = { ELECT = function(me) me:indicate("LEADER", { leader = me.id, term = me.id == 0 and 1 or 2 }) end } }
@@ -752,7 +764,8 @@ module.exports = { theFirstCrashHasLostTheHolder, aMissedDelayedMessageIsACause,
     endsHaveTheirOwnTime, electionsHaveTheCauseOfTheSummary,
     deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
-    editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted,
+    editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, lateAnswersExplainTwoLeaders, resourcesAreKeptApart,
+    rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted,
     sentencesTellEqualNamesApart, fieldsMeanOnlyWhatIsDeclared,
     holdersExplainOnlyTheirWaits, holdersDoNotWait, onlyLinksOfTheTopologyAreDrawn, slowLinksKeepTheirMessage, firstDriftIsNamed, idleSyncIsNotTold,
     processesHoldFromTheirGrant, longRoutesAreNoCause, punctualMessagesExplainNoWait };
