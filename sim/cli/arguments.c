@@ -98,12 +98,12 @@ static bool extend_list(arguments *a, const option *o, const char *value)
     return true;
 }
 
-/* Such an option is refused if it is given twice. If the last value counted, as for other options,
- * the first file or figure would silently keep its old content. */
-static bool is_single_output(const option *o)
+/* If the last value of an option counted, the first one would silently have no effect. That is
+ * only useful to change a command that dasim has printed, or that a script has prepared. */
+static bool may_be_repeated(const option *o)
 {
-    return (takes_name(o) || g_strcmp0(o->argument, "FIGURE") == 0) &&
-           !strstr(o->help, "may be repeated");
+    return o->argument == NULL || strstr(o->help, "may be repeated") ||
+           g_str_equal(o->name, "seed") || g_str_equal(o->name, "jobs");
 }
 
 static bool take_option(arguments *a, const option *o, const char *value)
@@ -123,12 +123,10 @@ static bool take_option(arguments *a, const option *o, const char *value)
     if (is_list(o) && extend_list(a, o, value)) {
         return true;
     }
-    if (is_single_output(o) && g_ptr_array_find(a->names, o->name, NULL)) {
-        complain("--%s is given twice, but only one can be written", o->name);
-        return false;
-    }
-    if (strcmp(o->name, "compare") == 0 && g_ptr_array_find(a->names, o->name, NULL)) {
-        complain("--compare is given twice, but only one parameter can be compared at a time");
+    if (!may_be_repeated(o) && g_ptr_array_find(a->names, o->name, NULL)) {
+        const bool is_output = takes_name(o) || g_str_equal(o->argument, "FIGURE");
+        complain("--%s is given twice, but only one can be %s", o->name,
+                 is_output ? "written" : "used; it applies to the whole command");
         return false;
     }
     a->help |= strcmp(o->name, "help") == 0;

@@ -275,6 +275,10 @@ static bool read_options(const arguments *a, exploration *x)
         !arguments_quantity(a, "time", DIMENSION_DURATION, &x->time)) {
         return false;
     }
+    if (x->time == 0 && arguments_value(a, "time")) {
+        complain("--time is 0, but must be longer; omit it for a search without this limit");
+        return false;
+    }
     x->entries = (uint32_t)entries;
     x->options.in_flight = (uint32_t)in_flight;
     x->options.jobs = (uint32_t)jobs;

@@ -20,7 +20,7 @@ static const option options[] = {
     {"seeds", "LIST", "seeds, for example 1..1000 or 1..10,42 (default: 1..100)"},
     {"grid", "NAME=LIST",
      "values of a param() of the scenario: 2..64*2, 0..10+5 or 0,1%,5%; may be repeated"},
-    {"vary", "NAME=LIST", "another name for --grid"},
+    {"vary", "NAME=LIST", "another name for --grid; may be repeated"},
     {"set", "NAME=VALUE", "set a param() of the scenario in all runs; may be repeated"},
     {"jobs", "N", "number of parallel runs (default: number of processors)"},
     {"out", "FILE", "results database, which is created or continued (default: none)"},

@@ -175,6 +175,13 @@ bool draft_can_set(const char *text, const char *path)
     return find(&s, path).has_table;
 }
 
+/* Does a comment begin here that ends with its line? One in long brackets can end anywhere. */
+static bool is_line_comment(const char *text)
+{
+    return g_str_has_prefix(text, "--") &&
+           (text[2] != '[' || text[3 + strspn(text + 3, "=")] != '[');
+}
+
 /* Removes the entry, its comma, and its line if nothing else is there. */
 static char *without(const char *text, const spot *at)
 {
@@ -190,7 +197,7 @@ static char *without(const char *text, const spot *at)
     if (is_last) { /* its comma stands before it */
         return replaced(text, start - 1, end, "");
     }
-    if (begins_line && strncmp(text + rest, "--", 2) == 0) { /* a comment about this entry */
+    if (begins_line && is_line_comment(text + rest)) { /* a comment about this entry */
         rest += strcspn(text + rest, "\n");
     }
     if (begins_line && text[rest] == '\n') {
@@ -209,8 +216,8 @@ static char *with_other_value(const char *text, const spot *at, const char *valu
     end = text[end] == ',' || text[end] == ';' ? end + 1 : at->end;
     const char *rest = text + end + strspn(text + end, " \t");
     bool is_same = strlen(value) == size && memcmp(value, text + at->value, size) == 0;
-    bool has_comment = g_str_has_prefix(rest, "--") && rest[2] != '[';
-    const char *next = has_comment && !is_same ? rest + strcspn(rest, "\r\n") : text + end;
+    const char *next =
+        is_line_comment(rest) && !is_same ? rest + strcspn(rest, "\r\n") : text + end;
     return g_strdup_printf("%.*s%s%.*s%s", (int)at->value, text, value, (int)(end - at->end),
                            text + at->end, next);
 }
@@ -617,7 +624,7 @@ GArray *draft_entries(const char *text, const char *path)
 static size_t find_comment(const char *text, size_t *begin)
 {
     size_t end = *begin = source_start(&(source){text, strlen(text)});
-    while (strncmp(text + end, "--", 2) == 0 && strncmp(text + end, "--[", 3) != 0) {
+    while (is_line_comment(text + end)) {
         end += strcspn(text + end, "\n");
         end += text[end] == '\n';
     }

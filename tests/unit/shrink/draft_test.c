@@ -52,6 +52,12 @@ Test (draft, a_comment_disappears_with_the_value_that_it_describes) {
     changes(draft_set("scenario { a = 1, b = 1, -- b\n}", "a", "2"), "2, b = 1, -- b\n");
 }
 
+Test (draft, a_long_comment_stays_whole_if_the_entry_before_it_is_removed) {
+    changes(draft_set("scenario {\n  a = 1, --[[\n  b = 2, ]]\n}", "a", NULL), "--[[\n  b = 2, ]]");
+    changes(draft_set("scenario {\n  a = 1, --[=[ c ]=] b = 2,\n}", "a", NULL), "c ]=] b = 2,");
+    changes(draft_set("scenario {\n  a = 1, --[1] c\n}", "a", NULL), "{\n}");
+}
+
 Test (draft, a_number_that_comes_from_a_parameter_changes_there) {
     changes(draft_set_number(text, "nodes", 3),
             "local n = param(\"nodes\", 3, \"number of nodes\")\n");
