@@ -46,10 +46,17 @@ static bool cuts_request(const setbacks *s, const endless_wait *wait, const reco
 }
 
 /* What the waiting node has lost with its stable storage stays lost, even if others are served. A
- * trace does not show whether an algorithm has such storage. */
-static bool has_wiped_waiting_node(const endless_wait *wait, const record *r)
+ * trace does not show storage without declared fields, so there each algorithm can have some. */
+static bool has_wiped_waiting_node(const setbacks *s, const world *w, const endless_wait *wait,
+                                   const record *r)
 {
-    return r->kind == RECORD_CRASH && r->type == STABLE_LOST && r->node == wait->node;
+    const world_config *config = world_config_of(w);
+    bool has_storage = world_is_replay(w);
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        has_storage |= (s->below >> i & 1) && config->stack[i].algorithm->stable_size != NULL;
+    }
+    return has_storage && r->kind == RECORD_CRASH && r->type == STABLE_LOST &&
+           r->node == wait->node;
 }
 
 static closeness closeness_of_stop(const setbacks *s, const world *w, const endless_wait *wait,
@@ -74,7 +81,7 @@ static closeness closeness_of_stop(const setbacks *s, const world *w, const endl
     const bool holds_answer = r->kind == RECORD_PAUSE && r->node == wait->node &&
                               r->number < wait->served && setback_lasts(w, r) &&
                               followups_has_message_for(s->followups, r->node);
-    const bool is_wiped = r->number < wait->served && has_wiped_waiting_node(wait, r);
+    const bool is_wiped = r->number < wait->served && has_wiped_waiting_node(s, w, wait, r);
     return r->number == wait->unreleased     ? FAULT_DIRECT
            : holds_answer || is_wiped        ? FAULT_NEAR
            : r->number < wait->served        ? FAULT_REMOTE

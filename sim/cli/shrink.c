@@ -54,6 +54,7 @@ static char *size_words(const shrink_size *size)
     if (size->faults > 0 || size->requests == 0) {
         append_count(text, size->faults, "fault", "faults");
         g_string_prepend(text, size->can_have_more ? "at least " : "");
+        g_string_append(text, size->faults == 0 && size->has_losses ? " but random losses" : "");
     }
     if (size->late_messages > 0) {
         append_count(text, size->late_messages, "late message", "late messages");

@@ -279,21 +279,18 @@ static GPtrArray *blockers_during(const why *y, const lock_span *wait)
     return found;
 }
 
-/* For a reader that waits without a writer in front. A later request to write can have reached the
- * lock first, and the lock can keep that of a client that has given up or crashed. */
+/* For a reader that waits for ever. A later request to write can have reached the lock first, and
+ * the lock can keep that of a client that has given up or crashed. */
 static void append_possible_writer(const why *y, const lock_span *wait, GString *text)
 {
     uint64_t last_grant = 0; /* the lock can have served a request that had ended before */
     for (guint i = y->count; i-- > 0 && ends_after(lock_at(y, i), last_grant);) {
         const lock_span *lock = lock_at(y, i);
-        if (wait->last > 0 && lock->first >= wait->last) {
-            continue;
-        }
         if (lock->kind == INTERVAL_HOLDING && lock->resource == wait->resource) {
             last_grant = MAX(last_grant, lock->first);
         }
         if (lock->kind == INTERVAL_WAITING && lock->resource == wait->resource && !lock->reads &&
-            !ends_with_grant(y, lock) && (wait->last == 0 || !ends_after(lock, wait->last))) {
+            !ends_with_grant(y, lock)) {
             g_string_append(text, "  it can be behind the request of ");
             append_client(text, lock);
             g_string_append(text, ", which waits to write it");
@@ -334,7 +331,7 @@ static void append_wait(const why *y, const lock_span *wait, const GPtrArray *bl
     if (blockers->len == 0 && has_holders && waits) {
         g_string_append_printf(text, "  no client %sholds it during this time\n",
                                wait->reads ? "that writes " : "");
-        if (wait->reads && name == NULL) {
+        if (wait->reads && wait->last == 0 && name == NULL) {
             append_possible_writer(y, wait, text);
         }
     }

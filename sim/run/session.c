@@ -381,22 +381,24 @@ int session_acting_line(const session *s)
                                                                                         : 0;
 }
 
-static void note_outage(void *has_outage, outage)
+static void note_outage(void *kinds, outage found)
 {
-    *(bool *)has_outage = true;
+    *(uint32_t *)kinds |= 1u << found.kind;
 }
 
 uint32_t session_repairing_process(const session *s)
 {
-    for (uint32_t i = 0; i < session_process_count(s); i++) {
+    uint32_t outages = 0;
+    if (s->processes) {
+        world_each_outage(s->world, note_outage, &outages);
+    }
+    for (uint32_t i = 0; outages != 0 && i < session_process_count(s); i++) {
         process_status p;
         if (process_status_of(s->processes, s->world, i, &p) &&
             (p.step == PROCESS_CONTINUES || (p.step == PROCESS_WAITS && p.has_timeout)) &&
-            scenario_process_can_repair(s->scenario, i) &&
+            (scenario_process_repairs(s->scenario, i) & outages) &&
             !world_is_paused(s->world, scenario_process_node(s->scenario, i))) {
-            bool has_outage = false;
-            world_each_outage(s->world, note_outage, &has_outage);
-            return has_outage ? i : NOBODY;
+            return i;
         }
     }
     return NOBODY;

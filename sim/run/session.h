@@ -53,7 +53,7 @@ int64_t session_recently(const session *s);
 /* The line of an on() that was called recently and can call act() at any later call. 0: there is
  * none, or the scenario says with `settle` how long to wait for it. */
 int session_acting_line(const session *s);
-/* While an outage lasts: a process that can continue, and can end an outage with act(). NOBODY:
+/* A process that can continue, and whose act() can end an outage of a kind that lasts now. NOBODY:
  * there is none. */
 uint32_t session_repairing_process(const session *s);
 /* From now on, clients send no new requests. */

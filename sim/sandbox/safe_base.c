@@ -273,8 +273,15 @@ static int checked_ipairs(lua_State *lua)
 
 static bool stands_for_table(lua_State *lua)
 {
-    const bool does = luaL_getmetafield(lua, 1, SANDBOX_IS_TABLE) != LUA_TNIL;
-    lua_pop(lua, does);
+    const int type = luaL_getmetafield(lua, 1, SANDBOX_IS_TABLE);
+    if (type == LUA_TNIL)
+        return false;
+    if (type == LUA_TFUNCTION) {
+        lua_pushvalue(lua, 1);
+        lua_call(lua, 1, 1);
+    }
+    const bool does = lua_toboolean(lua, -1);
+    lua_pop(lua, 1);
     return does;
 }
 

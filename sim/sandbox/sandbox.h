@@ -145,7 +145,8 @@ void sandbox_open_pairs(lua_State *lua, int index);
 /* A metamethod of a userdata that next() calls first if it has no key. It can raise an error. */
 #define SANDBOX_CHECK_NEXT "__check_next"
 /* A field in the metatable of a value that scripts use as a plain table. type() calls it "table",
- * and getmetatable() finds none, so that the usual functions for a deep copy do copy it. */
+ * and getmetatable() finds none, so that the usual functions for a deep copy do copy it.
+ * It is true, or a function that gets the value and returns true or false. */
 #define SANDBOX_IS_TABLE "__is_table"
 /* Hides the metatable on top of the stack from scripts. rawset() refuses tables that have it. */
 void sandbox_protect(lua_State *lua);

@@ -103,9 +103,9 @@ static void look_for_act(data_search *search, const fact *f)
     search->has_reached_goal |= can_read_one_of(f, act_names);
 }
 
-static bool is_act(lua_State *L, int index)
+static bool is_act(const data_search *search, int index)
 {
-    return is_one_of(L, index, act_names);
+    return is_one_of(search->L, index, act_names);
 }
 
 static void look_for_timing(data_search *search, const fact *f)
@@ -114,26 +114,32 @@ static void look_for_timing(data_search *search, const fact *f)
 }
 
 /* An action that sets the timing, or a function that makes such actions. */
-static bool is_timing(lua_State *L, int index)
+static bool is_timing(const data_search *search, int index)
 {
+    lua_State *L = search->L;
     const action_handle *h = handle_at(L, index, HANDLE_ACTION);
     return h ? action_sets_timing(&h->plan.action) : is_one_of(L, index, timing_names);
 }
 
-static const char *const repair_names[] = {"recover", "resume", "mend", "heal", "set_links", NULL};
+/* A search for an action that can end outages. */
+typedef struct repair_search {
+    data_search data;
+    action_kind kind;
+} repair_search;
 
 static void look_for_repair(data_search *search, const fact *f)
 {
-    search->has_reached_goal |= can_read_one_of(f, repair_names);
+    const char *const names[] = {action_name(((repair_search *)search)->kind), NULL};
+    search->has_reached_goal |= can_read_one_of(f, names);
 }
 
-/* An action that can end an outage, or a function that makes such actions. */
-static bool is_repair(lua_State *L, int index)
+/* Such an action, or the function that makes it. */
+static bool is_repair(const data_search *search, int index)
 {
-    const unsigned kinds = 1u << ACTION_RECOVER | 1u << ACTION_RESUME | 1u << ACTION_MEND |
-                           1u << ACTION_HEAL | 1u << ACTION_QUALITY;
-    const action_handle *h = handle_at(L, index, HANDLE_ACTION);
-    return h ? kinds >> h->plan.action.kind & 1 : is_one_of(L, index, repair_names);
+    const action_kind kind = ((const repair_search *)search)->kind;
+    const char *const names[] = {action_name(kind), NULL};
+    const action_handle *h = handle_at(search->L, index, HANDLE_ACTION);
+    return h ? h->plan.action.kind == kind : is_one_of(search->L, index, names);
 }
 
 static void look_for_random(data_search *search, const fact *f)
@@ -143,8 +149,9 @@ static void look_for_random(data_search *search, const fact *f)
         can_read_one_of(f, math) && (f->text == NULL || g_str_has_prefix(f->text, "random"));
 }
 
-static bool is_random(lua_State *L, int index)
+static bool is_random(const data_search *search, int index)
 {
+    lua_State *L = search->L;
     if (!lua_iscfunction(L, index)) {
         return false;
     }
@@ -221,20 +228,38 @@ static void choose_streams(lua_State *L)
 }
 
 /* Each find begins the search anew, so after some of them, all further processes count. */
-int callbacks_find_repairing(lua_State *L)
+static void find_repairs(lua_State *L, action_kind kind, uint32_t outages)
 {
     enum { FINDS_MAX = 16 };
     const script *s = script_of(L);
-    const source text = {s->text.text, s->text.size}; /* it is read once */
-    if (!source_mentions(&text, "act")) {
-        return 0;
-    }
-    data_search search = {L, look_for_repair, .follows_fields = true, .is_goal = is_repair};
-    data_search_begin(&search);
+    repair_search search = {{L, look_for_repair, .follows_fields = true, .is_goal = is_repair},
+                            kind};
+    data_search_begin(&search.data);
     for (uint32_t i = 0, finds = 0; i < s->out->process_count; i++) {
-        process_handle *h = s->processes[i];
-        h->can_repair = finds >= FINDS_MAX || reaches_goal(&search, h->function);
-        finds += h->can_repair;
+        if (finds >= FINDS_MAX || reaches_goal(&search.data, s->processes[i]->function)) {
+            s->processes[i]->repairs |= outages;
+            finds++;
+        }
+    }
+    lua_pop(L, 1);
+}
+
+int callbacks_find_repairing(lua_State *L)
+{
+    static const struct {
+        action_kind kind;
+        uint32_t outages;
+    } repairs[] = {{ACTION_RECOVER, 1u << OUTAGE_DOWN},
+                   {ACTION_RESUME, 1u << OUTAGE_PAUSE},
+                   {ACTION_MEND, 1u << OUTAGE_CUT},
+                   {ACTION_HEAL, 1u << OUTAGE_CUT | 1u << OUTAGE_SPLIT},
+                   {ACTION_QUALITY, 1u << OUTAGE_QUALITY}};
+    const source text = {script_of(L)->text.text, script_of(L)->text.size}; /* without a budget */
+    const bool can_act = source_mentions(&text, "act");
+    for (size_t i = 0; can_act && i < G_N_ELEMENTS(repairs); i++) {
+        if (source_mentions(&text, action_name(repairs[i].kind))) {
+            find_repairs(L, repairs[i].kind, repairs[i].outages);
+        }
     }
     return 0;
 }

@@ -47,7 +47,7 @@ static void enqueue(data_search *s, const char *name)
 {
     lua_State *L = s->L;
     int top = lua_gettop(L);
-    s->has_reached_goal |= s->is_goal && s->is_goal(L, top);
+    s->has_reached_goal |= s->is_goal && s->is_goal(s, top);
     sandbox_open_pairs(L, top);
     if (value_leads_on(L, top) &&
         g_hash_table_add(s->seen, (void *)(uintptr_t)lua_topointer(L, top))) {

@@ -26,7 +26,7 @@ struct data_search {
      * on_table can be called more than once for a table. */
     bool follows_fields;
     /* A search ends when it reaches a value for which this is true; NULL: there is none. */
-    bool (*is_goal)(lua_State *L, int index);
+    bool (*is_goal)(const struct data_search *s, int index);
     bool has_reached_goal;
     int object;
     GHashTable *seen; /* addresses of the functions and tables so far; it belongs to the script */

@@ -771,7 +771,7 @@ static void find_late_change_of_algorithm(lua_State *L)
     if (line > 0) {
         note_unused_part(L,
                          g_strdup_printf("a table of the algorithm { ... } in line %d is changed "
-                                         "after this call, which has no effect on the algorithm",
+                                         "after this call, but dasim does not read it again",
                                          line));
     }
 }

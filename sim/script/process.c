@@ -401,9 +401,9 @@ bool scenario_process_serves(const scenario *of, uint32_t process)
     return of->script->processes[process]->serves;
 }
 
-bool scenario_process_can_repair(const scenario *of, uint32_t process)
+uint32_t scenario_process_repairs(const scenario *of, uint32_t process)
 {
-    return of->script->processes[of->script->processes[process]->family]->can_repair;
+    return of->script->processes[of->script->processes[process]->family]->repairs;
 }
 
 const char *scenario_process_next_method(const scenario *of, uint32_t process)

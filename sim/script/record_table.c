@@ -58,17 +58,14 @@ void field_push(lua_State *L, const dasim_field *field, int64_t value)
     }
 }
 
-/* The table on top of the stack calls `get` for keys that it does not have, and is compared
- * and printed by its entries. `key`: where the registry keeps the metatable. */
-static void protect_names(lua_State *L, const char *key, lua_CFunction get)
+/* Gives the table on top of the stack a metatable with these functions. `key`: where the registry
+ * keeps it. */
+static void set_methods(lua_State *L, const char *key, const luaL_Reg *functions)
 {
     if (lua_rawgetp(L, LUA_REGISTRYINDEX, key) == LUA_TNIL) {
         lua_pop(L, 1);
-        const luaL_Reg functions[] = {{"__index", get},
-                                      {"__eq", value_records_are_equal},
-                                      {"__tostring", value_as_text},
-                                      {NULL, NULL}};
-        luaL_newlib(L, functions);
+        lua_newtable(L);
+        luaL_setfuncs(L, functions, 0);
         lua_pushboolean(L, true);
         lua_setfield(L, -2, SANDBOX_IS_TABLE);
         lua_pushvalue(L, -1);
@@ -143,6 +140,10 @@ static int get_missing_field(lua_State *L)
 
 static void set_body(lua_State *L, const world *w, const record *r)
 {
+    static const luaL_Reg methods[] = {{"__index", get_missing_field},
+                                       {"__eq", value_records_are_equal},
+                                       {"__tostring", value_as_text},
+                                       {NULL, NULL}};
     const dasim_field *fields = r->body && r->size > 0 ? record_fields(w, r) : NULL;
     if (fields) {
         lua_newtable(L);
@@ -150,7 +151,7 @@ static void set_body(lua_State *L, const world *w, const record *r)
             field_push_all(L, world_config_of(w), fields, i, r->body, r->size);
             lua_setfield(L, -2, fields[i].name);
         }
-        protect_names(L, &body_key, get_missing_field);
+        set_methods(L, &body_key, methods);
         lua_setfield(L, -2, "body");
     }
 }
@@ -200,6 +201,7 @@ static bool has_from_and_to(record_kind kind)
 
 void record_push(lua_State *L, const world *w, const record *r)
 {
+    static const luaL_Reg methods[] = {{"__index", get_missing}, {NULL, NULL}};
     bool arrives = r->kind == RECORD_RECEIVE;
     lua_createtable(L, 0, 12);
     set_text(L, "kind", kind_word((record_kind)r->kind));
@@ -226,7 +228,7 @@ void record_push(lua_State *L, const world *w, const record *r)
         lua_setfield(L, -2, "text");
     }
     set_body(L, w, r);
-    protect_names(L, &record_key, get_missing);
+    set_methods(L, &record_key, methods);
 }
 
 moment_of_run record_moment(lua_State *L, int index)
@@ -325,7 +327,7 @@ static void check_name(lua_State *L, const fact *f)
 /* The function that is being checked. */
 typedef struct checked_function {
     lua_State *L;
-    bool sees_messages; /* some on() calls it with records that have `from` and `to` */
+    bool sees_messages; /* its code is meant for records that have `from` and `to`, too */
 } checked_function;
 
 /* A name can also be declared as a text. */
@@ -341,6 +343,21 @@ static void check_text(lua_State *L, const fact *f)
     } else if (g_strv_contains(numbers, f->name)) {
         fail_at(L, f->line, "%s.%s is a number, so it is never a text", f->path->root, f->name);
     }
+}
+
+static bool is_end_of_link(const char *field)
+{
+    return strcmp(field, "from") == 0 || strcmp(field, "to") == 0;
+}
+
+/* Code that tests the kind of the record, or whether it has a sender, serves several kinds. */
+static void look_for_guard(void *context, const fact *f)
+{
+    checked_function *c = context;
+    c->sees_messages |= f->kind == FACT_COMPARES &&
+                        (strcmp(f->name, "kind") == 0 ||
+                         (is_end_of_link(f->name) &&
+                          (f->with == COMPARED_NIL || f->with == COMPARED_AS_CONDITION)));
 }
 
 /* The function can change `e`, so each comparison can be right if the file assigns the field. */
@@ -359,8 +376,8 @@ static void check_comparison(void *context, const fact *f)
         }
     } else if (f->with == COMPARED_TEXT) {
         check_text(c->L, f);
-    } else if ((strcmp(f->name, "from") == 0 || strcmp(f->name, "to") == 0) && !c->sees_messages &&
-               f->with != COMPARED_NIL && f->with != COMPARED_AS_CONDITION) {
+    } else if (is_end_of_link(f->name) && !c->sees_messages &&
+               !source_assigns_field(text, NULL, f->name)) {
         fail_at(c->L, f->line,
                 "%s.%s is always nil here, because on() does not call this function for messages; "
                 "the node of the record is %s.node",
@@ -368,21 +385,31 @@ static void check_comparison(void *context, const fact *f)
     }
 }
 
+/* -1: the function is not written in Lua. */
+static int first_line_of(lua_State *L, int function)
+{
+    lua_Debug about;
+    lua_rawgeti(L, LUA_REGISTRYINDEX, function);
+    lua_getinfo(L, ">S", &about);
+    return about.linedefined;
+}
+
 void record_check_comparisons(lua_State *L, int function)
 {
-    checked_function c = {L};
     const GArray *all = script_of(L)->record_callbacks;
+    const int line = first_line_of(L, function);
+    checked_function c = {L};
     sandbox_charge(L, all->len);
-    lua_rawgeti(L, LUA_REGISTRYINDEX, function);
-    for (guint i = 0; i < all->len; i++) {
+    for (guint i = 0; i < all->len && !c.sees_messages; i++) { /* a loop can use the same code */
         const record_callback *on = &g_array_index(all, record_callback, i);
-        lua_rawgeti(L, LUA_REGISTRYINDEX, on->function);
-        if (lua_rawequal(L, -1, -2)) {
-            c.sees_messages |= on->plan.any_kind || has_from_and_to(on->plan.event.kind);
-        }
-        lua_pop(L, 1);
+        c.sees_messages = (on->plan.any_kind || has_from_and_to(on->plan.event.kind)) &&
+                          first_line_of(L, on->function) == line;
     }
-    if (!lua_iscfunction(L, -1)) {
+    lua_rawgeti(L, LUA_REGISTRYINDEX, function);
+    if (line >= 0 && !c.sees_messages) {
+        bytecode_read(L, look_for_guard, &c);
+    }
+    if (line >= 0) {
         bytecode_read(L, check_comparison, &c);
     }
     lua_pop(L, 1);

@@ -579,6 +579,13 @@ static int check_as_list(lua_State *L)
     return part_at(L, 1).kind == PART_NODES ? value_refuse_as_list(L) : 0;
 }
 
+/* An operation never changes, so functions that copy or print tables can take it as one value. */
+static int is_table(lua_State *L)
+{
+    lua_pushboolean(L, part_at(L, 1).kind != PART_RECORD);
+    return 1;
+}
+
 /* All light userdata have the same metatable. Scripts have no others. */
 void run_open(lua_State *L)
 {
@@ -592,12 +599,11 @@ void run_open(lua_State *L)
                                        {"__pairs", entries},
                                        {"__tostring", as_text},
                                        {SANDBOX_CHECK_LIST, check_as_list},
+                                       {SANDBOX_IS_TABLE, is_table},
                                        {NULL, NULL}};
     part_push(L, PART_RUN, 0);
     lua_newtable(L);
     luaL_setfuncs(L, methods, 0);
-    lua_pushboolean(L, true);
-    lua_setfield(L, -2, SANDBOX_IS_TABLE);
     lua_pushboolean(L, 0);
     lua_setfield(L, -2, "__metatable");
     lua_setmetatable(L, -2);

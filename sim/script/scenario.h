@@ -280,8 +280,8 @@ char *scenario_process_call(const scenario *s, uint32_t process);
 /* "lock": the process sleeps only until the actions of its act() have happened, and then calls this
  * method. NULL: it does not. */
 const char *scenario_process_next_method(const scenario *s, uint32_t process);
-/* Can its code call act() with an action that ends an outage, such as resume()? */
-bool scenario_process_can_repair(const scenario *s, uint32_t process);
+/* A bit for each outage_kind that its code can end with act(), as resume() ends a pause. */
+uint32_t scenario_process_repairs(const scenario *s, uint32_t process);
 /* Is this call a further part of a long write? */
 bool scenario_process_has_written(const scenario *s, uint32_t process);
 /* Does this call wait for a mutex, a monitor or the lock of a file, or for room? */

@@ -186,7 +186,7 @@ typedef struct process_handle {
     uint32_t family;       /* number of the process of the scenario from which it was forked */
     bool on_recover;
     bool has_acted;          /* it has called act() since it last continued */
-    bool can_repair;         /* of a family: its function can reach an action that ends an outage */
+    uint32_t repairs;        /* of a family: see scenario_process_repairs() */
     bool serves;             /* it has called p:serve() */
     const char *next_method; /* "lock": it waits for its act() before this call; or NULL */
     const char *taken;       /* service that another client of the node uses */
@@ -561,7 +561,7 @@ void body_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out);
 const char *operation_resolve(lua_State *L, int line, const char *wanted);
 void callbacks_resolve(lua_State *L);
 int callbacks_find_acting(lua_State *L);    /* sets `can_act` and `on_steers_processes` */
-int callbacks_find_repairing(lua_State *L); /* sets `can_repair` of the processes */
+int callbacks_find_repairing(lua_State *L); /* sets `repairs` of the processes */
 /* Reads the result of the function of measure(), which is in this line. */
 void measured_take(lua_State *L, int index, const char *name, int line, measured_value *value);
 void properties_resolve(lua_State *L);

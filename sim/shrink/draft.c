@@ -132,6 +132,35 @@ char *draft_choose(const char *text, int line)
     return g_string_free(out, !is_there);
 }
 
+/* Does Lua evaluate the table whose entries begin at this offset? */
+static bool is_evaluated(const char *text, size_t inside, draft_loads loads, void *context)
+{
+    char *probe = replaced(text, inside, inside, "(nil)(),");
+    const bool is = !loads(context, probe);
+    g_free(probe);
+    return is;
+}
+
+char *draft_choose_used(const char *text, draft_loads loads, void *context)
+{
+    GString *out = g_string_new(text);
+    g_string_replace(out, CHOSEN, "", 0);
+    size_t inside = 0;
+    do {
+        const source rest = source_of(out->str + inside);
+        const size_t next = source_table(&rest, 1, "scenario");
+        if (next == SOURCE_NOWHERE) {
+            return g_string_free(out, TRUE);
+        }
+        inside += next;
+    } while (!is_evaluated(out->str, inside, loads, context));
+    if (draft_has_several(out->str)) {
+        g_string_insert(out, g_strrstr_len(out->str, (gssize)inside, "scenario") - out->str,
+                        CHOSEN);
+    }
+    return g_string_free(out, FALSE);
+}
+
 bool draft_is_plain(const char *text, int line)
 {
     char *chosen = draft_has_several(text) ? NULL : draft_choose(text, line);
@@ -151,10 +180,7 @@ char *draft_mark_alternative(const char *text, const char *key, draft_loads load
     const spot entry = find(&s, key);
     bool is_open = entry.has_key && table_of(&s, &entry) == SOURCE_NOWHERE;
     for (size_t at = entry.value; is_open && (at += strcspn(text + at, "{")) < entry.end;) {
-        char *probe = replaced(text, at + 1, at + 1, "(nil)(),"); /* fails if Lua evaluates it */
-        bool is_used = can_be_value(&s, &entry, at + 1) && !loads(context, probe);
-        g_free(probe);
-        if (is_used) {
+        if (can_be_value(&s, &entry, at + 1) && is_evaluated(text, at + 1, loads, context)) {
             return replaced(text, at, at, IN_USE);
         }
         at = MIN(find_in_table(&s, at + 1, "").closing, entry.end);
@@ -186,7 +212,8 @@ static bool is_line_comment(const char *text)
 static char *without(const char *text, const spot *at)
 {
     size_t begin = at->begin, start = begin, end = at->end;
-    size_t comma = end + strspn(text + end, " \t");
+    const source s = source_of(text);
+    size_t comma = source_skip_blank(&s, end); /* a comment before it disappears, too */
     end = text[comma] == ',' || text[comma] == ';' ? comma + 1 : end;
     size_t rest = end + strspn(text + end, " \t");
     while (start > 0 && (text[start - 1] == ' ' || text[start - 1] == '\t')) {

@@ -54,6 +54,9 @@ bool draft_is_plain(const char *text, int line);
  * table that the scenario uses. It finds that table by loading variants of the text. Never NULL. */
 typedef bool (*draft_loads)(void *context, const char *text);
 char *draft_mark_alternative(const char *text, const char *key, draft_loads loads, void *context);
+/* As draft_choose(), for the `scenario { ... }` that Lua evaluates; it gets no comment if it is the
+ * only one. NULL: the run uses none of them, but scenario(variable). */
+char *draft_choose_used(const char *text, draft_loads loads, void *context);
 char *draft_without_marks(const char *text);
 
 /* Returns true if the key can be changed, or added. */

@@ -221,10 +221,12 @@ static char *text_with_settings(const shrink_options *o, trial *t, GError **erro
     char *chosen = wanted == NULL               ? NULL
                    : draft_has_several(o->text) ? draft_choose(o->text, wanted->line)
                                                 : g_strdup(o->text);
-    char *text = chosen ? draft_with_settings(chosen, wanted->params) : NULL;
-    if (wanted && chosen == NULL) {
+    char *set = chosen ? draft_with_settings(chosen, wanted->params) : NULL;
+    char *text = set ? draft_choose_used(set, loads, t) : NULL; /* the line can mislead */
+    if (wanted && text == NULL) {
         refuse_without_keys(o, error);
     }
+    g_free(set);
     g_free(chosen);
     scenario_free(wanted);
     return text;
@@ -512,8 +514,8 @@ static void explain_refusal(const shrink_options *o, trial *t, const candidate *
     scenario *s = trial_load(t, text ? text : "", &invalid);
     if (invalid) {
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD,
-                    "%s: the random faults cannot be written into this file: %s", o->file,
-                    invalid->message);
+                    "%s: the faults of the run cannot be written into this file one by one: %s",
+                    o->file, invalid->message);
         g_error_free(invalid);
     } else {
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD,

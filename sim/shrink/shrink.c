@@ -928,6 +928,7 @@ static shrink_size size_of(search *s)
                         .nodes = loaded.nodes,
                         .entries = candidate_entries(&loaded),
                         .has_accesses = g_strcmp0(c->entries_path, "workload.accesses") == 0};
+    size.has_losses = of->world.network.usual.loss > 0;
     count_actions(s, of, &size);
     for (guint i = 0; i < c->plan->len; i++) { /* they stand for random delays, see delays.c */
         const planned *p = &g_array_index(c->plan, planned, i);

@@ -41,6 +41,7 @@ typedef struct shrink_size {
     uint64_t processes, programs;     /* in the list of the scenario; 0: there is none */
     uint64_t entries;   /* or accesses, of all clients; 0: unlimited, or there are none */
     bool has_accesses;  /* the clients use a shared memory */
+    bool has_losses;    /* `links` still lose messages by chance */
     bool can_have_more; /* faults: they were counted in a run that a limit has cut */
 } shrink_size;
 

@@ -16,6 +16,9 @@ Test (acting_processes, can_end_a_pause_after_the_duration) {
 Test (acting_processes, do_not_excuse_a_pause_that_they_cannot_end) {
     expect_words(PAUSED_WORKER("duration = '1s',", "p:sleep('2s')"), "every_process_ends violated",
                  true);
+    expect_words(PAUSED_WORKER("duration = '1s',",
+                               "p:sleep('2s') act(set_links { latency = '2ms' }, recover(1))"),
+                 "every_process_ends violated", true);
 }
 
 Test (acting_processes, can_bring_back_the_coordinator_after_the_duration) {

@@ -231,6 +231,13 @@ Test (explain_mistakes, an_assertion_can_have_nil_as_its_message) {
         "the assertion `assert()` in line 1", true);
 }
 
+Test (explain_mistakes, an_operation_is_one_value_for_a_function_that_prints_tables) {
+    expect_words("property('p', 'x', function(run) return type(run.history) .. ' of ' .. "
+                 "type(run.history[1]) end) return scenario { nodes = 2, "
+                 "run = mutex.coordinator {}, workload = lock_clients { entries = 1 } }",
+                 "table of userdata", true);
+}
+
 Test (explain_mistakes, a_property_can_return_a_record_that_on_has_kept) {
     expect_words(
         "local bad on('GRANT', function(e) bad = bad or e end) property('p', 'no GRANT', "

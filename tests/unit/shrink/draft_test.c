@@ -55,6 +55,8 @@ Test (draft, a_comment_disappears_with_the_value_that_it_describes) {
 Test (draft, a_long_comment_stays_whole_if_the_entry_before_it_is_removed) {
     changes(draft_set("scenario {\n  a = 1, --[[\n  b = 2, ]]\n}", "a", NULL), "--[[\n  b = 2, ]]");
     changes(draft_set("scenario {\n  a = 1, --[=[ c ]=] b = 2,\n}", "a", NULL), "c ]=] b = 2,");
+    changes(draft_set("scenario {\n  a = 1 --[[ c ]],\n  b = 2 }", "a", NULL), "{\n  b = 2 }");
+    changes(draft_set("scenario { a = 1 -- c\n  , b = 2 }", "a", NULL), "{ b = 2 }");
     changes(draft_set("scenario {\n  a = 1, --[1] c\n}", "a", NULL), "{\n}");
 }
 
