@@ -237,7 +237,7 @@ bool faults_request_waits(const faults *f, world *w)
 {
     bool waits = false;
     for (uint32_t node = 0; f->requests->len > 0 && node < world_nodes(w) && !waits; node++) {
-        waits = fault_mark_of(f, w, node)->requests > 0 && world_is_paused(w, node);
+        waits = fault_mark_of(f, w, node)->requests > 0;
     }
     for (guint i = 0; i < f->requests->len && !waits; i++) {
         const client_request *r = &g_array_index(f->requests, kept_request, i).request;

@@ -244,8 +244,8 @@ int64_t faults_last_planned(const faults *f);
 /* If a fault repeats without end: the time of the last of the other planned faults, or -1.
  * Otherwise INT64_MAX. */
 int64_t faults_last_beside_endless(const faults *f);
-/* Can a request of a fault be pending? It waits until its paused node continues, or it has an
- * answer. */
+/* Can a request of a fault be pending? Its node has not handled it yet, for example because of a
+ * pause, or it has an answer. */
 bool faults_request_waits(const faults *f, world *w);
 /* Does a service of the user still owe answers to request()s, and has it given one since the last
  * call? `answers` is its count between the calls, and 0 at first. */

@@ -29,6 +29,17 @@ Test (acting_processes, can_bring_back_the_coordinator_after_the_duration) {
                  "violated", false);
 }
 
+Test (acting_processes, can_make_a_request_as_their_last_step) {
+    expect_words(
+        "local a = algorithm { name = 'a', provides = 'consensus', "
+        "requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } }, "
+        "on_request = { PROPOSE = function(me, m) me:indicate('DECIDE', m) end } } "
+        "return scenario { nodes = 2, run = a {}, expect = { agreement = 'holds' }, "
+        "processes = { process(0, function(p) p:ask('PROPOSE', { value = 1 }) "
+        "act(request(1, 'PROPOSE', { value = 2 })) end) } }",
+        "agreement violated", true);
+}
+
 Test (acting_processes, are_shown_in_the_call_that_follows) {
     expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
                  "process(0, function(p) local m = p:mutex('m') act(pause(0)) p:lock(m) end) } }",
