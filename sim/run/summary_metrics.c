@@ -370,11 +370,8 @@ static void put_later_messages(page *p, const metrics *m)
     if (m->sent_later > 0) {
         put_label(p, "not counted");
         append_count(p->text, m->sent_later, "message", "messages");
-        if (m->duration < 0 || m->clients_end_at < m->duration) {
+        if (m->duration < 0 || m->clients_end_at < m->duration || m->work_ends_at > m->duration) {
             g_string_append_printf(p->text, " after %s, when the measured time ended\n",
-                                   duration_format(m->work_ends_at).text);
-        } else if (m->work_ends_at > m->duration) {
-            g_string_append_printf(p->text, " after %s, when work from the `duration` had ended\n",
                                    duration_format(m->work_ends_at).text);
         } else {
             g_string_append(p->text, " after the end of `duration`\n");

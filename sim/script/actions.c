@@ -338,11 +338,38 @@ static int make_call(lua_State *L)
     return 1;
 }
 
+static const char *hint_for_no_action(lua_State *L, int index)
+{
+    const fault_handle *inner = handle_at(L, index, HANDLE_FAULT);
+    if (inner && inner->rule_count > 0) {
+        return "; drop(), delay(), duplicate() and change() stand in `faults` by themselves";
+    }
+    if (handle_at(L, index, HANDLE_NTH)) {
+        return "; in when(), it must be argument 2";
+    }
+    return has_key_lasts(L, index)
+               ? "; write `lasts` inside the action, as in pause(3, { lasts = \"1s\" })"
+               : "";
+}
+
+bool has_key_lasts(lua_State *L, int index)
+{
+    if (!lua_istable(L, index)) {
+        return false;
+    }
+    index = lua_absindex(L, index);
+    lua_pushliteral(L, "lasts");
+    const bool has = lua_rawget(L, index) != LUA_TNIL;
+    lua_pop(L, 1);
+    return has;
+}
+
 action_plan *action_take(lua_State *L, int index, const location *p)
 {
     action_handle *h = handle_at(L, index, HANDLE_ACTION);
     if (h == NULL) {
-        fail_value(L, index, p, "", "an action such as crash(3) or heal()");
+        fail_value(L, index, p, hint_for_no_action(L, index),
+                   "an action such as crash(3) or heal()");
     }
     return &h->plan;
 }

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-static const char *const keys[] = {
+const char *const algorithm_keys[] = {
     "name",        "title",         "reference",  "description", "provides", "uses",
     "assumes",     "promises",      "costs",      "messages",    "tokens",   "requests",
     "indications", "answers",       "state",      "stable",      "on_boot",  "on_any",
@@ -535,7 +535,7 @@ static int make_algorithm(lua_State *L)
 {
     /* A page has them twice for each place in the stack, and needs 6 bytes for some characters. */
     enum { TEXTS_MAX = 128 << 10 };
-    reader r = reader_of_argument(L, 1, "algorithm", keys, false);
+    reader r = reader_of_argument(L, 1, "algorithm", algorithm_keys, false);
     algorithm_declaration *d = script_allocate(L, sizeof *d);
     dasim_algorithm *a = &d->algorithm;
     location p;

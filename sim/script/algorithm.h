@@ -104,6 +104,7 @@ const dasim_algorithm *component_new(lua_State *L, const algorithm_declaration *
                                      const dasim_algorithm *const lower[USES_MAX],
                                      const dasim_use *expected);
 void component_free(lua_component *c);
+extern const char *const algorithm_keys[]; /* of algorithm { ... }; ends with NULL */
 /* When the file has run: the line of an algorithm{} whose tables it has changed since; 0: none. */
 int algorithms_find_late_change(lua_State *L);
 /* NULL: this algorithm of the stack is not in Lua. */

@@ -104,7 +104,7 @@ static int make_every(lua_State *L)
     location p = argument_of(L, "every", 1), from;
     int last = lua_gettop(L);
     period_take(L, 1, &p, &plan.fault);
-    if (last > 1 && lua_type(L, last) == LUA_TTABLE) {
+    if (last > 1 && lua_type(L, last) == LUA_TTABLE && !has_key_lasts(L, last)) {
         reader r = reader_of_argument(L, last, "every", keys, false);
         span_read(&r, &plan.fault);
         if (reader_get(&r, "from", &from)) {
@@ -148,7 +148,8 @@ static int make_when(lua_State *L)
         read_distribution(&r, "after", DIMENSION_DURATION, false, &plan.fault.after);
         first++;
     }
-    if (last > first && lua_type(L, last) == LUA_TTABLE && lua_rawlen(L, last) == 0) {
+    if (last > first && lua_type(L, last) == LUA_TTABLE && lua_rawlen(L, last) == 0 &&
+        !has_key_lasts(L, last)) {
         fail_at(L, line_of_caller(L),
                 "when() needs its options before its actions, for example "
                 "when(\"GRANT\", { after = \"10ms\" }, crash(0))");

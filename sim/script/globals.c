@@ -198,6 +198,17 @@ static bool is_assigned(const source *text, const char *name)
     return is;
 }
 
+/* faults { ... }, as if it were a function like lock_clients { ... } */
+static bool lacks_equals_sign(lua_State *L, const char *name)
+{
+    const source *text = &script_of(L)->text;
+    const int line = line_of_caller(L);
+    const bool is_key =
+        g_strv_contains(scenario_keys, name) || g_strv_contains(algorithm_keys, name);
+    const size_t inside = is_key ? source_table(text, line, name) : SOURCE_NOWHERE;
+    return inside != SOURCE_NOWHERE && source_line(text, inside - 1) == line;
+}
+
 /* __index of the globals: first calls that of the sandbox, then reports an unknown name. */
 static int find_global(lua_State *L)
 {
@@ -245,6 +256,10 @@ static int find_global(lua_State *L)
         fail_at(L, line_of_caller(L),
                 "unknown name %s; write an entry of a table as %.60s = ..., without a colon",
                 quote(name, lua_rawlen(L, 2), found), name);
+    }
+    if (lacks_equals_sign(L, name)) {
+        fail_at(L, line_of_caller(L), "%s is a key, not a function; write %s = { ... }", name,
+                name);
     }
     const char *foreign = hint_for_foreign_name(L, name);
     if (did_you_mean_own(L, name, hint)[0] == '\0' && foreign &&

@@ -500,6 +500,8 @@ action_plan *action_new(lua_State *L, const char *name, action_kind kind);
 void lasts_take(lua_State *L, int index, const location *p, action *a); /* also a distribution */
 void lasts_read(const reader *r, action *a); /* the option `lasts`, if it is there */
 action_plan *action_take(lua_State *L, int index, const location *p);
+/* Is the value a table with the option `lasts`, which only an action has? */
+bool has_key_lasts(lua_State *L, int index);
 /* Is it a function whose result is an action? */
 bool action_is_name(const char *name);
 /* Fails if the function of the file, argument 1, has one of the mistakes of mistakes.c. */

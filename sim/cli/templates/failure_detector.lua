@@ -82,4 +82,5 @@ return scenario {
   links = { latency = exponential("2ms") },
   faults = { at("300ms", crash(3)), at("500ms", crash(1, { lasts = "400ms" })) },
   duration = "2s",
+  settle = "5s", -- the time that the detector gets after the `duration`
 }

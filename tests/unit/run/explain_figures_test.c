@@ -76,8 +76,7 @@ Test (explain_figures, measure_does_not_wait_for_faults_that_never_end) {
 }
 
 Test (explain_figures, heartbeats_after_the_duration_are_named_as_not_counted) {
-    expect_words(MEMORY(RAFT, ""),
-                 "240 messages after 602 ms, when work from the `duration` had ended", true);
+    expect_words(MEMORY(RAFT, ""), "240 messages after 602 ms, when the measured time ended", true);
 }
 
 Test (explain_figures, the_slowest_message_can_arrive_after_the_measured_part) {

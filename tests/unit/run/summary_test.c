@@ -1379,7 +1379,7 @@ Test (summary, says_that_counts_do_not_cover_the_epilogue) {
 
 Test (summary, says_from_when_messages_are_not_counted) {
     summary_has(ELECTION_AT("100ms"), "messages after the end of `duration`");
-    summary_has(ELECTION_AT("950ms"), "after 1.13 s, when work from the `duration` had ended");
+    summary_has(ELECTION_AT("950ms"), "after 1.13 s, when the measured time ended");
 }
 
 Test (summary, messages_with_the_same_name_show_their_component) {

@@ -308,8 +308,8 @@ static const struct {
      "argument 2 of when() is 3, but must be nth(3), each() or an action such as crash(3)"},
     {"when(\"GRANT\")", "when() needs an action, for example crash(3)"},
     {"when(\"GRANT\", { from = 0 })", "when() needs an action, for example crash(3)"},
-    {"when(\"GRANT\", heal(), nth(2))",
-     "argument 3 of when() is nth(), but must be an action such as crash(3) or heal()"},
+    {"when(\"GRANT\", heal(), nth(2))", "argument 3 of when() is nth(), but must be an action such "
+                                        "as crash(3) or heal(); in when(), it must be argument 2"},
     {"when(\"GRNT\", nth(1), heal())", "no algorithm has a message GRNT; the names are REQUEST, "
                                        "GRANT, RELEASE, WAIT, QUERY, HOLD; did you mean 'GRANT'?"},
     {"when({ timer = \"T\" }, nth(1), heal())", "no algorithm has a timer T; the names are due"},
