@@ -11,6 +11,7 @@
 
 #include "base/map.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 typedef struct known_record {
@@ -45,6 +46,7 @@ struct instant {
     uint64_t first;      /* no earlier SEND can report an end of this instant; 0: none yet */
     span *last_span;     /* by node: that of its last indication */
     GArray *ends;        /* indicated_end: those of this instant that can follow a SEND */
+    GArray *all_ends;    /* known_record: each end of this instant, since it can be a trigger */
     instant_past **past; /* by node */
     GArray **changes;    /* by node: past_change, the oldest first; NULL without a past */
     GArray *nodes;       /* uint32_t: those whose past is not NULL */
@@ -187,9 +189,11 @@ void instant_end(instant *i, const record *r)
         if (i->ends->len > 0) {
             g_array_set_size(i->ends, 0);
         }
+        g_array_set_size(i->all_ends, 0);
         i->at = r->at;
         i->first = r->number;
     }
+    g_array_append_val(i->all_ends, ((known_record){r->number, r->node}));
     if (r->kind == RECORD_INDICATION) {
         add_indicated_end(i, r);
     }
@@ -212,20 +216,51 @@ static uint64_t last_reported(const instant *i, const record *r)
     return last;
 }
 
-void instant_receive(instant *i, const record *r)
+static bool can_follow_end(const instant *i, const record *r)
 {
-    if (i->first == 0 || r->at != i->at || r->node == r->peer || r->cause < i->first) {
-        return;
-    }
-    instant_past *sender = past_new(1);
-    sender->known[0] = (known_record){last_reported(i, r), r->peer};
-    learn(i, r, sender);
-    instant_past_drop(sender);
-    instant_past *past = past_at(i, r->peer, r->cause);
+    return i->first > 0 && r->at == i->at && r->cause >= i->first;
+}
+
+/* The node of `r` learns the records of another node up to `last`, and what that node knew at the
+ * cause of `r`. */
+static void learn_from(instant *i, const record *r, known_record last)
+{
+    instant_past *source = past_new(1);
+    source->known[0] = last;
+    learn(i, r, source);
+    instant_past_drop(source);
+    instant_past *past = past_at(i, last.node, r->cause);
     if (past) {
         learn(i, r, past);
         instant_past_drop(past);
     }
+}
+
+void instant_receive(instant *i, const record *r)
+{
+    if (can_follow_end(i, r) && r->node != r->peer) {
+        learn_from(i, r, (known_record){last_reported(i, r), r->peer});
+    }
+}
+
+static int by_record(const void *a, const void *b)
+{
+    const known_record *x = a, *y = b;
+    return (x->record > y->record) - (x->record < y->record);
+}
+
+/* A call that an end on another node has triggered, by when() or on(), is later than this end. */
+static instant_view view_of_call(instant *i, const record *call)
+{
+    const known_record cause = {.record = call->cause};
+    const known_record *trigger =
+        can_follow_end(i, call)
+            ? bsearch(&cause, i->all_ends->data, i->all_ends->len, sizeof cause, by_record)
+            : NULL;
+    if (trigger && trigger->node != call->node) {
+        learn_from(i, call, *trigger);
+    }
+    return (instant_view){instant_event_of(call), instant_keep(i, call)};
 }
 
 instant_past *instant_keep(instant *i, const record *r)
@@ -288,7 +323,7 @@ void instant_record(instant *i, const record *r)
         instant_receive(i, r);
     } else if (r->kind == RECORD_NOTE && r->reason == REASON_WAITS) {
         instant_view *call = g_new(instant_view, 1);
-        *call = (instant_view){instant_event_of(r), instant_keep(i, r)};
+        *call = view_of_call(i, r);
         if (i->calls == NULL) {
             i->calls = g_hash_table_new_full(int64_hash, g_int64_equal, NULL, free_call);
         }
@@ -300,7 +335,7 @@ instant_view instant_call(instant *i, const record *request)
 {
     instant_view *waiting = i->calls ? g_hash_table_lookup(i->calls, &request->cause) : NULL;
     if (waiting == NULL || waiting->event.node != request->node) {
-        return (instant_view){instant_event_of(request), instant_keep(i, request)};
+        return view_of_call(i, request);
     }
     const instant_view call = *waiting;
     waiting->past = NULL;
@@ -315,6 +350,7 @@ instant *instant_new(uint32_t nodes)
     i->changes = g_new0(GArray *, nodes);
     i->last_span = g_new0(span, nodes);
     i->ends = g_array_new(FALSE, FALSE, sizeof(indicated_end));
+    i->all_ends = g_array_new(FALSE, FALSE, sizeof(known_record));
     i->nodes = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     return i;
 }
@@ -327,6 +363,7 @@ void instant_free(instant *i)
     }
     g_array_free(i->nodes, TRUE);
     g_array_free(i->ends, TRUE);
+    g_array_free(i->all_ends, TRUE);
     g_free(i->last_span);
     g_free(i->changes);
     g_free(i->past);

@@ -3,8 +3,8 @@
  *
  * A run handles the events of an instant one after the other, but this order means nothing. If one
  * client ends an access, or releases a lock, at the instant at which another one begins, the first
- * precedes the second only if it can have influenced it: on the same node, or by messages that take
- * no time.
+ * precedes the second only if it can have influenced it: on the same node, by messages that take no
+ * time, or because the scenario has made the second call in reaction to the end of the first.
  *
  * The record of an indication follows all SENDs of the handler that has made it, in whichever order
  * the handler has made its calls. No other event can come between them. So these messages are not

@@ -484,14 +484,13 @@ static void find_unused_part(const script *s)
 /* function on_boot(me) ... end, outside of algorithm { ... } */
 static void find_unused_handler(const script *s)
 {
-    static const char *const keys[] = {"on_boot",    "on_request", "on_indication",
-                                       "on_message", "on_timer",   "on_any"};
     size_t budget = SOURCE_BUDGET;
     const source text = {s->text.text, s->text.size, &budget};
-    for (size_t i = 0; i < G_N_ELEMENTS(keys) && s->algorithms->len > 0; i++) {
-        const size_t at = source_unread_function(&text, keys[i]);
+    for (const char *const *key = algorithm_keys; *key && s->algorithms->len > 0; key++) {
+        const size_t at =
+            g_str_has_prefix(*key, "on_") ? source_unread_function(&text, *key) : SOURCE_NOWHERE;
         if (at != SOURCE_NOWHERE && s->out->unused_name == NULL) {
-            s->out->unused_name = keys[i];
+            s->out->unused_name = *key;
             s->out->unused_line = source_line(&text, at);
             s->out->unused_hint = "; handlers belong in algorithm { ... }";
         }

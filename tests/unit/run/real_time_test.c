@@ -83,6 +83,17 @@ Test (real_time, a_read_that_a_message_without_delay_puts_after_the_acknowledgem
                   "exact_sum", VERDICT_VIOLATED, "a message");
 }
 
+Test (real_time, a_read_that_the_acknowledgement_triggers_on_another_node_is_later) {
+#define TRIGGERED(write, trigger)                                                                  \
+    "step(1, 0, '" write "', v(1)) step(2, 0, '" write "_OK') step(4, 1, 'READ_OK', v(0)) "        \
+    "faults[#faults + 1] = when({ " trigger " }, request(1, 'READ')) "
+    judge("atomic_register", REGISTER, TRIGGERED("WRITE", "indication = 'WRITE_OK'"), VERDICT_VIOLATED);
+    judge("atomic_register", REGISTER, TRIGGERED("WRITE", "indication = 'WRITE_OK'") "wait(1, 3, 1)",
+          VERDICT_VIOLATED);
+    judge("atomic_register", REGISTER, TRIGGERED("WRITE", "request = 'DO', body = { step = 2 }"), VERDICT_HOLDS);
+    judge("exact_sum", COUNTER, TRIGGERED("ADD", "indication = 'ADD_OK'"), VERDICT_VIOLATED);
+}
+
 /* Node 0 appends 5 and sends a message, in the given order. Then node 1 reads the empty list. */
 #define STALE_READ(calls)                                                                          \
     "local l = { values = list(8, 0) }\n"                                                          \
