@@ -204,6 +204,12 @@ int64_t settling_round_end(const session *s)
     return round_until(s, &next, MAX(last, clients_busy_until(s)));
 }
 
+int64_t settling_tour(const session *s)
+{
+    const world_outlook next = world_look_ahead(s->world);
+    return round_until(s, &next, 0) - world_now(s->world);
+}
+
 int64_t settling_last_change(const session *s)
 {
     int64_t now = world_now(s->world);

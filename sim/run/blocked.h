@@ -103,6 +103,8 @@ char *progress_watch_words(const progress_watch *p, const session *s, const metr
  * anything do not matter any more. It includes all events that wait at busy nodes: `settle` limits
  * this phase, even if their number grows in each round. */
 int64_t settling_round_end(const session *s);
+/* The time in which a message could visit all nodes now, in ns. No round is shorter. */
+int64_t settling_tour(const session *s);
 /* Does a client of this node wait for a service? */
 bool settling_client_waits(const session *s, uint32_t node);
 /* Will a client that holds something still take a step, for example its release? */

@@ -169,9 +169,15 @@ static void check_side_of_rate(lua_State *L, const char *name, uint32_t mask, bo
                                const target_plan *from, const target_plan *to)
 {
     const bool has_uplink = mask & LINK_BIT(LINK_UPLINK), is_to = from->target.kind == TARGET_ANY;
-    if (has_uplink == !!(mask & LINK_BIT(LINK_DOWNLINK)) ||
-        is_to == (to->target.kind == TARGET_ANY)) {
+    const bool has_downlink = mask & LINK_BIT(LINK_DOWNLINK);
+    if ((!has_uplink && !has_downlink) || is_to == (to->target.kind == TARGET_ANY)) {
         return;
+    }
+    if (both && has_uplink && has_downlink) {
+        fail_at(L, line_of_caller(L),
+                "%s(): with `both`, uplink and downlink also limit the other nodes; give uplink "
+                "to the links from the node, and downlink to the links to it",
+                name);
     }
     if (both) {
         fail_at(
@@ -179,7 +185,7 @@ static void check_side_of_rate(lua_State *L, const char *name, uint32_t mask, bo
             "%s(): with `both`, %s also limits the other nodes; name only the links %s the node",
             name, has_uplink ? "uplink" : "downlink", has_uplink ? "from" : "to");
     }
-    if (has_uplink == is_to) {
+    if (has_uplink != has_downlink && has_uplink == is_to) {
         fail_at(L, line_of_caller(L),
                 "%s(): %s is the rate of the %s, so this limits the other nodes; for the %s of "
                 "the node, name the links %s it",

@@ -57,6 +57,25 @@ cases.time_wait = {
   end,
 }
 
+-- The client reads so much that it opens its window again, after the server has closed.
+cases.time_wait_after_a_download = {
+  server = function(p)
+    local l = listener(p, 80)
+    local s = p:accept(l)
+    p:write(s, ("x"):rep(5000))
+    p:close(s)
+    p:close(l)
+    p:sleep("1s")
+    expect_error("EADDRINUSE", p:bind(stream(p), 80))
+  end,
+  client = function(p)
+    local s = stream(p)
+    assert(p:connect(s, 1, 80))
+    repeat until assert(p:read(s)) == ""
+    p:close(s)
+  end,
+}
+
 -- The connection has ended, but both descriptors are still open. The accepted socket no longer uses
 -- its port. The socket of the client does, because the client has chosen its port.
 cases.port_of_an_ended_connection = {

@@ -233,7 +233,7 @@ void port_release(socket *s);
 /* The port of the stream rests from now on. If the table is full, the oldest entry is lost. */
 void port_rest(dasim_node *self, const socket *s);
 /* A frame for the closed socket with this ID has arrived: after SHUT the port rests from now on,
- * after another frame the connection is reset, and its port is free. A SHUT of another node does
+ * after DATA or RESET the connection is reset, and its port is free. A SHUT of another node does
  * not count if the port is free already. */
 void port_frame(dasim_node *self, uint32_t node, uint32_t id, bool is_shut);
 /* The socket is closed: those that were bound to its port later get a lower `rank`. */

@@ -188,7 +188,7 @@ void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes
         frame no = {.kind = RESET, .to = f->from, .from = f->to};
         frame_send(self, node, &no, NULL, 0);
     }
-    if (s == NULL) {
+    if (s == NULL && f->kind != WINDOW) { /* the other end can still read the last bytes */
         port_frame(self, node, f->to, f->kind == SHUT);
     }
     if (!due) {

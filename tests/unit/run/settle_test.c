@@ -295,6 +295,21 @@ Test (settle, a_run_goes_on_after_its_clients_if_a_property_needs_it) {
     }
 }
 
+Test (settle, the_reason_names_the_tours_through_all_nodes_that_need_more_time) {
+    outcome o = perform("property('never', 'it comes', function() return 'no' end)\n"
+                        "return scenario { nodes = 150, duration = '1s', settle = '60s',\n"
+                        "links = { latency = '300ms' }, run = algorithm { name = 'a',\n"
+                        "  messages = { M = {} }, state = { got = 0 },\n"
+                        "  on_boot = function(me) if me.id == 0 then me:arm('t', 0) end end,\n"
+                        "  on_timer = { t = function(me) me:send(1, 'M') me:arm('t', '1s') end },\n"
+                        "  on_message = { M = function(me) me.got = me.got + 1 end } } {} }",
+                        1, NULL);
+    cr_expect_str_eq(o.result->explanation,
+                     "`settle` = 60.0 s is too short: dasim allows 45.0 s for a tour of a message "
+                     "through all nodes, and waits for 2 such tours");
+    outcome_clear(&o);
+}
+
 /* What is still to come at the end of `settle` can change the verdict. */
 Test (settle, a_run_that_is_too_short_for_its_delays_is_inconclusive) {
     static const char *const short_runs[] = {
