@@ -28,6 +28,7 @@ typedef struct node_changes {
     uint32_t right;        /* the last right leader that it has named: ID + 1; 0: none */
     uint32_t sender, type; /* of the message that has caused `last` */
     uint64_t sent;         /* its SEND; 0: the change had another cause */
+    uint32_t deserted;     /* 1 + the right leader, if it was paused when this node left it; or 0 */
 } node_changes;
 
 typedef struct leader_agreement {
@@ -134,6 +135,10 @@ static void on_record(void *state, const world *w, const record *r)
     }
     if (step != LEADER_OTHER && (step != LEADER_NAMED || named.leader != before)) {
         note_change(self, r, step == LEADER_NAMED ? &named : NULL);
+        if (step != LEADER_NAMED || before == highest) {
+            self->changed[r->node].deserted =
+                step == LEADER_NAMED && world_is_paused(w, highest) ? highest + 1 : 0;
+        }
     }
 }
 
@@ -201,6 +206,18 @@ static void append_old_message(GString *text, const leader_agreement *self, cons
                                " sent before node %" PRIu32 " started at %s",
                                wrong, record_type_name(w, &message), node->sender, highest,
                                duration_format(start.at).text);
+    }
+}
+
+/* The faults of setbacks.h include no pause that has ended. */
+static void append_ended_pause(GString *text, const leader_agreement *self, const world *w,
+                               uint32_t wrong, uint32_t highest)
+{
+    if (self->changed[wrong].deserted == highest + 1 && !world_is_paused(w, highest)) {
+        g_string_append_printf(text,
+                               "; node %" PRIu32 " was paused when node %" PRIu32
+                               " stopped naming it",
+                               highest, wrong);
     }
 }
 
@@ -464,6 +481,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         }
     }
     append_old_message(reason, self, w, wrong, highest);
+    append_ended_pause(reason, self, w, wrong, highest);
     if (end.settled && !end.is_short && still_spreads(self, w, end)) {
         g_string_append(reason, "; more and more nodes find the leader, so set a longer `settle`");
         end.is_short = true;

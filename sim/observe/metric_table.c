@@ -313,7 +313,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      COUNT, LESS, .line = LINE_IF_NOT_ZERO, .read = not_recovered},
     {"leaders_declared", "leaders declared",
      "how often a node declared itself leader, until the clients had finished or the duration "
-     "ended; an election that is in progress then counts until the nodes agree",
+     "ended; if the nodes name different leaders then, until they agree",
      COUNT, LESS, .line = LINE_ALWAYS, .read = leaders_declared},
     {"time_to_agree_ns", "time to agree",
      "from the moment when the live nodes start or disagree about the leader until they agree, "
@@ -322,7 +322,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "message of an election that has only waited since its start; if all nodes are down, it "
      "begins again when one starts",
      DURATION, LESS, .read = time_to_agree},
-    {"not_agreed", "lasting disagreements",
+    {"not_agreed", "no agreement at the end",
      "1 if the live nodes do not name the same live leader at the end of the run; the time to "
      "agree leaves this period out",
      COUNT, LESS, .line = LINE_IF_NOT_ZERO, .read = not_agreed},

@@ -321,7 +321,8 @@ static char *why_short(const execution *x, uint32_t rounds, uint32_t quiet)
     }
     const int64_t tour = settling_tour(x->session);
     const uint32_t tours = quiet_rounds_needed(x);
-    if (!growth && session_is_idle(x->session) && quiet < tours && tour > x->scenario->settle / tours) {
+    if (!growth && session_is_idle(x->session) && quiet < tours &&
+        tour > x->scenario->settle / tours) {
         return g_strdup_printf("`settle` = %s is too short: dasim allows %s for a tour of a "
                                "message through all nodes, and waits for %" PRIu32 " such tours",
                                duration_format(x->scenario->settle).text,

@@ -396,3 +396,12 @@ Test (explain_elections, a_rare_heartbeat_is_named_if_leaders_change_after_the_c
         "heartbeat = '1s' } }, workload = memory_clients { think = '5ms', accesses = 10 } }",
         "check the timeout", true);
 }
+
+Test (explain_elections, a_pause_that_has_ended_is_named_if_the_leader_has_lost_a_follower_in_it) {
+#define PAUSED_LEADER(lasts)                                                                       \
+    ALONE("election.bully { terms = true }",                                                       \
+          "at('10ms', crash(0, { lasts = '20ms' })), at('300ms', pause(2" lasts "), elect(0))")
+    static const char words[] = "node 2 was paused when node 0 stopped naming it";
+    expect_words(PAUSED_LEADER(", { lasts = '500ms' }"), words, true);
+    expect_words(PAUSED_LEADER(""), words, false);
+}

@@ -87,10 +87,12 @@ Test (real_time, a_read_that_the_acknowledgement_triggers_on_another_node_is_lat
 #define TRIGGERED(write, trigger)                                                                  \
     "step(1, 0, '" write "', v(1)) step(2, 0, '" write "_OK') step(4, 1, 'READ_OK', v(0)) "        \
     "faults[#faults + 1] = when({ " trigger " }, request(1, 'READ')) "
-    judge("atomic_register", REGISTER, TRIGGERED("WRITE", "indication = 'WRITE_OK'"), VERDICT_VIOLATED);
-    judge("atomic_register", REGISTER, TRIGGERED("WRITE", "indication = 'WRITE_OK'") "wait(1, 3, 1)",
+    judge("atomic_register", REGISTER, TRIGGERED("WRITE", "indication = 'WRITE_OK'"),
           VERDICT_VIOLATED);
-    judge("atomic_register", REGISTER, TRIGGERED("WRITE", "request = 'DO', body = { step = 2 }"), VERDICT_HOLDS);
+    judge("atomic_register", REGISTER,
+          TRIGGERED("WRITE", "indication = 'WRITE_OK'") "wait(1, 3, 1)", VERDICT_VIOLATED);
+    judge("atomic_register", REGISTER, TRIGGERED("WRITE", "request = 'DO', body = { step = 2 }"),
+          VERDICT_HOLDS);
     judge("exact_sum", COUNTER, TRIGGERED("ADD", "indication = 'ADD_OK'"), VERDICT_VIOLATED);
 }
 
