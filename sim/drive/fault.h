@@ -260,6 +260,8 @@ int faults_left_out_request(const faults *f);
 uint64_t faults_news(const faults *f);
 /* Can the scenario make a request(), in `faults` or with act()? */
 bool faults_can_request(const faults *f);
+/* Can a listed or random fault crash or pause this node? Calls of act() do not count. */
+bool faults_can_stop_node(const faults *f, uint32_t node);
 /* For observers: the line of the request() that writes the present record; 0: there is none. */
 int faults_request_line(const faults *f, const record *request);
 

@@ -25,6 +25,16 @@ static GArray *outages_now(const faults *f)
     return outages;
 }
 
+bool faults_can_stop_node(const faults *f, uint32_t node)
+{
+    bool can = false;
+    for (uint32_t i = 0; i < f->config.fault_count && !can; i++) {
+        const action *a = &f->config.faults[i].action;
+        can = (a->kind == ACTION_CRASH || a->kind == ACTION_PAUSE) && target_can_be(a->who, node);
+    }
+    return can;
+}
+
 bool action_can_act(const faults *f, const action *a)
 {
     return a->kind != ACTION_CALL ||

@@ -142,6 +142,8 @@ void analysis_find_differences(analysis *a);
 /* "nodes=4 loss=1%": all parameters that differ between cells, except `omitted`, which can be
  * NULL. */
 char *analysis_label(const analysis *a, const analysis_cell *c, const char *omitted);
+/* For one of several labels: replaces an empty one, which a table would call "all runs". */
+void analysis_name_defaults(char **label);
 /* All parameters except `omitted`, also those that are the same in all cells. */
 char *analysis_other_parameters(const analysis_cell *c, const char *omitted);
 

@@ -99,6 +99,9 @@ analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
                           index * c->values->len + index_of(c->values, indexes, value)) = i;
         }
     }
+    for (guint i = 0; c->labels->len > 1 && i < c->labels->len; i++) {
+        analysis_name_defaults((char **)&c->labels->pdata[i]);
+    }
     if (c->cells->len > a->cells->len) { /* there are gaps */
         share_cells(a, c, first);
     }

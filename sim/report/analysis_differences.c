@@ -176,6 +176,14 @@ static void unify_spellings(analysis *a)
     g_hash_table_destroy(twins);
 }
 
+void analysis_name_defaults(char **label)
+{
+    if (**label == '\0') {
+        g_free(*label);
+        *label = g_strdup("defaults");
+    }
+}
+
 void analysis_find_differences(analysis *a)
 {
     add_chaos(a);
@@ -185,9 +193,8 @@ void analysis_find_differences(analysis *a)
     for (guint i = 0; i < a->cells->len; i++) {
         analysis_cell *c = a->cells->pdata[i];
         c->label = analysis_label(a, c, NULL);
-        if (*c->label == '\0' && a->cells->len > 1) { /* it would be called "all runs" */
-            g_free(c->label);
-            c->label = g_strdup("defaults");
+        if (a->cells->len > 1) {
+            analysis_name_defaults(&c->label);
         }
     }
 }

@@ -205,7 +205,7 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
                       ? ": it hit no write, because no algorithm with stable storage has called "
                         "me:sync() or dasim_sync()"
                       : " completely: the crash lost no writes, because no me:sync() or "
-                        "dasim_sync() had succeeded before it");
+                        "dasim_sync() had stored `stable` fields before it");
         break;
     case EFFECT_IDLE_DISK:
         g_string_append(text, ": it hit no write, because its node did not sync while it lasted");

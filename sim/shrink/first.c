@@ -527,6 +527,28 @@ static void explain_refusal(const shrink_options *o, trial *t, const candidate *
     g_free(text);
 }
 
+/* Crashes of clients can repeat their requests for as long as the run lasts, so a wait that an
+ * early fault has caused can be dated after thousands of others. This tries only the first ones. */
+static bool fails_with_first_faults(first_run *run, trial *t, GPtrArray *pool, candidate *c)
+{
+    enum { GROWTH = 4, FAULTS_MAX = 256 };
+    if (t->property == NULL || t->is_safety || run->log->len <= FAULTS_MAX) {
+        return false;
+    }
+    const int64_t decided_at = t->decided_at, at = t->at;
+    const guint permanent = t->permanent->len;
+    bool fails = false;
+    for (guint count = 1; count <= FAULTS_MAX && !fails; count *= GROWTH) {
+        t->at = at;
+        t->decided_at = g_array_index(run->log, fault, count - 1).at;
+        /* The repair of an outage can be among the faults that are left out. */
+        fails = fails_with_plan(run, true, t, pool, c) && t->permanent->len <= permanent;
+    }
+    t->decided_at = decided_at;
+    t->at = fails ? t->at : at;
+    return fails;
+}
+
 /* Tries the ways to write the faults until `decided_at`, the most useful one first. */
 static bool find_plan(first_run *run, trial *t, GPtrArray *pool, candidate *out)
 {
@@ -539,7 +561,8 @@ static bool find_plan(first_run *run, trial *t, GPtrArray *pool, candidate *out)
         return true;
     }
     candidate_clear(&certain);
-    if (fails_with_plan(run, true, t, pool, out) || fails_with_plan(run, false, t, pool, out)) {
+    if (fails_with_plan(run, true, t, pool, out) || fails_with_plan(run, false, t, pool, out) ||
+        fails_with_first_faults(run, t, pool, out)) {
         return true;
     }
     /* A fault of when() happens directly after its record, which no fixed time can say. And

@@ -31,6 +31,8 @@ void trial_end(trial *t)
     g_hash_table_destroy(t->holding);
     g_clear_pointer(&t->permanent, g_array_unref);
     losses_free(t->losses);
+    fault_model_free(t->model);
+    fault_model_free(t->first_model);
     g_free(t->reason);
     g_free(t->own_words);
     g_free(t->assertion);
@@ -48,13 +50,16 @@ scenario *trial_load(trial *t, const char *text, GError **error)
 run_result *trial_execute(trial *t, scenario *s, run_options options, GError **error)
 {
     run_observer observers[RUN_OBSERVERS_MAX];
-    g_assert(options.observer_count < RUN_OBSERVERS_MAX);
+    g_assert(options.observer_count + 2 <= RUN_OBSERVERS_MAX);
     for (size_t i = 0; i < options.observer_count; i++) {
         observers[i] = options.observers[i];
     }
     losses_free(t->losses);
     t->losses = losses_new();
     observers[options.observer_count++] = losses_observer(t->losses);
+    fault_model_free(t->model);
+    t->model = fault_model_new(s);
+    observers[options.observer_count++] = fault_model_observer(t->model);
     options.observers = observers;
     options.interrupted = t->interrupted;
     t->limit = options.events < s->events ? options.events : 0;
@@ -122,19 +127,6 @@ static void count_requests(trial *t, const run_result *result)
     }
 }
 
-static bool has_work(const scenario *s, uint32_t node)
-{
-    bool has = s->workload.has_client && s->workload.has_client(s->workload.config, node);
-    for (uint32_t i = 0; i < s->process_count; i++) {
-        has |= s->processes[i].node == node;
-    }
-    for (guint i = 0; i < s->faults->len; i++) {
-        const action *a = &g_array_index(s->faults, fault, i).action;
-        has |= a->kind == ACTION_REQUEST && a->who.kind == TARGET_NODE && a->who.number == node;
-    }
-    return has;
-}
-
 /* A split has two sides here: that of node 0, and all other nodes. */
 static majority majority_of(const scenario *s, const GArray *permanent, uint32_t nodes)
 {
@@ -153,7 +145,7 @@ static majority majority_of(const scenario *s, const GArray *permanent, uint32_t
     const guint8 smaller = count[0] < count[IS_SPLIT] ? 0 : IS_SPLIT;
     majority m = {.exists = MAX(count[0], count[IS_SPLIT]) > nodes / 2};
     for (uint32_t node = 0; node < nodes; node++) {
-        m.cut_off += marks[node] == smaller && has_work(s, node);
+        m.cut_off += marks[node] == smaller && node_has_work(s, node);
     }
     g_free(marks);
     return m;
@@ -352,6 +344,7 @@ static bool lacks_request(const run_result *result)
 static bool has_new_reason(const trial *t, const run_result *result, const run_verdict *v)
 {
     return (t->kept & broken_assumptions(t, result, v)) || loss_of(t, result) > t->loss ||
+           (t->first_model && fault_model_exceeds(t->model, t->first_model)) ||
            (t->must_end && result->status == RUN_LIMIT) ||
            (t->has_requests && v && v->property->liveness && lacks_request(result)) ||
            has_other_words(t, v);
@@ -401,6 +394,9 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->must_end = result->status != RUN_LIMIT;
     t->events_max = t->must_end ? EVENTS_TIMES * result->events + EVENTS_MORE : TRIAL_EVENTS_LONG;
     t->loss = loss_of(t, result);
+    fault_model_free(t->first_model);
+    t->first_model = g_steal_pointer(&t->model);
+    fault_model_complete(t->first_model, result);
     /* For a hang, reduce_parts() knows better which processes are needed. */
     t->has_race = (has_failed || v->property != &every_process_ends) && has_race(result);
     t->usual_latency =

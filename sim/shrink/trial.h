@@ -4,12 +4,14 @@
  * property() of the scenario must also return the same words. If the first run has a data race,
  * this is probably the reason, so drafts must have one, too, except for a hang. And
  * a draft must not break an assumption of an algorithm that the first run has kept, have worse
- * losses (losses.h), fail for lack of a request, or end at a limit if the first run does not.
+ * losses (losses.h) or crashes (fault_model.h), fail for lack of a request, or end at a limit if the
+ * first run does not.
  */
 #ifndef DASIM_SHRINK_TRIAL_H
 #define DASIM_SHRINK_TRIAL_H
 
 #include "run/run.h"
+#include "shrink/fault_model.h"
 #include "shrink/losses.h"
 
 enum { TRIAL_EVENTS_LONG = 200000 }; /* a run with more events is very long */
@@ -78,11 +80,12 @@ typedef struct trial {
     char *error; /* the last run was refused because a function of the scenario failed with this
                   * message; NULL: it was not */
 
-    scenario_files *files; /* private */
-    GHashTable *holding;   /* private: interned names of what holds in the first run */
-    losses *losses;        /* private: of the last run */
-    uint64_t limit;        /* private: its maximum of events; 0: none */
-    GHashTable *outcomes;  /* private: seeds and drafts that have run, char * -> outcome */
+    scenario_files *files;            /* private */
+    GHashTable *holding;              /* private: interned names of what holds in the first run */
+    losses *losses;                   /* private: of the last run */
+    fault_model *model, *first_model; /* private: of the last run, and of the first one */
+    uint64_t limit;                   /* private: its maximum of events; 0: none */
+    GHashTable *outcomes; /* private: seeds and drafts that have run, char * -> outcome */
 } trial;
 
 void trial_begin(trial *t);

@@ -1,0 +1,136 @@
+#include "shrink/fault_model.h"
+
+#include "run/session.h"
+
+typedef struct node_role {
+    bool has_work; /* known only with an algorithm of the user */
+    bool can_stop; /* by a crash or a pause */
+    bool is_named; /* by a parameter of an algorithm, such as `coordinator` */
+} node_role;
+
+struct fault_model {
+    bool is_of_user;
+    bool can_have_roles;      /* known only after fault_model_complete() */
+    uint32_t down, most_down; /* nodes that have crashed, and not restarted yet */
+    uint32_t restarted;       /* the node of the last restart; NOBODY: none yet */
+    int64_t restarted_at;
+    int64_t shortest_gap; /* ns from a restart to the crash of another node; 0 if they overlap */
+    uint32_t nodes;
+    node_role roles[];
+};
+
+bool node_has_work(const scenario *s, uint32_t node)
+{
+    bool has = s->workload.has_client && s->workload.has_client(s->workload.config, node);
+    for (uint32_t i = 0; i < s->process_count; i++) {
+        has |= s->processes[i].node == node;
+    }
+    for (guint i = 0; i < s->faults->len; i++) {
+        const action *a = &g_array_index(s->faults, fault, i).action;
+        has |= a->kind == ACTION_REQUEST && a->who.kind == TARGET_NODE && a->who.number == node;
+    }
+    return has;
+}
+
+static void note_named_nodes(fault_model *m, const dasim_param *params, const int64_t *values)
+{
+    for (uint32_t i = 0; params && params[i].name; i++) {
+        if (params[i].unit == DASIM_ID && values[i] >= 0 && values[i] < m->nodes) {
+            m->roles[values[i]].is_named = true;
+        }
+    }
+}
+
+fault_model *fault_model_new(const scenario *s)
+{
+    fault_model *m = g_malloc0(sizeof *m + s->world.nodes * sizeof *m->roles);
+    m->nodes = s->world.nodes;
+    m->restarted = NOBODY;
+    m->shortest_gap = INT64_MAX;
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        m->is_of_user |= s->stack[i].is_of_user;
+        note_named_nodes(m, s->world.stack[i].algorithm->params, s->world.stack[i].params);
+    }
+    for (uint32_t node = 0; m->is_of_user && node < m->nodes; node++) {
+        m->roles[node].has_work = node_has_work(s, node);
+    }
+    return m;
+}
+
+void fault_model_free(fault_model *m)
+{
+    g_free(m);
+}
+
+static void on_crash(fault_model *m, const record *r)
+{
+    if (m->down > 0) {
+        m->shortest_gap = 0;
+    } else if (m->restarted != NOBODY && m->restarted != r->node) {
+        m->shortest_gap = MIN(m->shortest_gap, r->at - m->restarted_at);
+    }
+    m->down++;
+    m->most_down = MAX(m->most_down, m->down);
+}
+
+static void on_record(void *self, const world *w, const record *r)
+{
+    fault_model *m = self;
+    (void)w;
+    if (r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE) {
+        m->roles[r->node].can_stop = true;
+    }
+    if (r->kind == RECORD_CRASH) {
+        on_crash(m, r);
+    } else if (r->kind == RECORD_BOOT && r->type == 1 && m->down > 0) {
+        m->down--;
+        m->restarted = r->node;
+        m->restarted_at = r->at;
+    }
+}
+
+run_observer fault_model_observer(fault_model *m)
+{
+    return (run_observer){.self = m, .on_record = on_record};
+}
+
+/* An algorithm in Lua treats all nodes alike if it only answers or broadcasts, and compares no IDs.
+ * The code of other algorithms is unknown. */
+static bool can_have_roles(const scenario *s)
+{
+    static const char names_node[] = ":send\\s*\\((?!\\s*(\\w+\\.from|all\\(\\))\\s*,)|"
+                                     "\\.id\\s*[=~<>]|[=<>]=?\\s*\\w+\\.id\\s*(then|and|or)\\b";
+    char *text = scenario_text(s);
+    const bool names = g_regex_match_simple(names_node, text, G_REGEX_RAW, 0);
+    bool can = false;
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        can |= s->stack[i].is_of_user && (names || !(scenario_components_in_lua(s) >> i & 1));
+    }
+    g_free(text);
+    return can;
+}
+
+void fault_model_complete(fault_model *m, const run_result *result)
+{
+    m->can_have_roles = can_have_roles(result->session->scenario);
+    for (uint32_t node = 0; node < m->nodes; node++) {
+        m->roles[node].can_stop |= faults_can_stop_node(result->session->faults, node);
+    }
+}
+
+static bool has_closer_crashes(const fault_model *m, const fault_model *first)
+{
+    return m->most_down > first->most_down ||
+           (first->shortest_gap < INT64_MAX && m->shortest_gap < first->shortest_gap / 2);
+}
+
+bool fault_model_exceeds(const fault_model *m, const fault_model *first)
+{
+    bool exceeds = first->is_of_user && has_closer_crashes(m, first);
+    for (uint32_t node = 0; node < MIN(m->nodes, first->nodes); node++) {
+        const node_role now = m->roles[node], then = first->roles[node];
+        exceeds |= (first->can_have_roles && now.has_work > then.has_work) ||
+                   ((first->can_have_roles || then.is_named) && now.can_stop > then.can_stop);
+    }
+    return exceeds;
+}
