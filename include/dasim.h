@@ -213,7 +213,8 @@ typedef struct dasim_use {
     bool optional;       /* the algorithm also works without it: dasim_has() says if it is there */
 
     /* If dasim does not know the service: its operations, as this module expects them. dasim
-     * refuses to combine it with a module that declares other names or sizes. NULL: not checked. */
+     * refuses to combine it with a module that declares other names or sizes, or a field of the
+     * same name at another place. NULL: not checked. */
     const dasim_message *requests, *indications;
 } dasim_use;
 
@@ -472,14 +473,15 @@ static inline uint32_t dasim_ring_node(dasim_node *self, uint64_t position)
     return self->api->ring_node(self, position);
 }
 
-/* Returns true if a component below provides this service of `uses`. Needed only if the service is
- * optional. */
+/* Returns true if the scenario gives this service of `uses` to this algorithm, as in
+ * `failure_detector = ...`; one that only a component below has does not count. To share one, put it
+ * into a Lua variable. Needed only if the service is optional. */
 static inline bool dasim_has(const dasim_node *self, uint32_t service)
 {
     return self->below >> service & 1;
 }
 
-/* Sends a request to the nearest component below that provides this service of `uses`. The argument
+/* Sends a request to the component that the scenario gives for this service of `uses`. The argument
  * has at most 1 MiB; dasim copies it. */
 static inline void dasim_request(dasim_node *self, uint32_t service, uint32_t op, const void *arg,
                                  size_t size)

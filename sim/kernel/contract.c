@@ -747,7 +747,7 @@ __attribute__((cold)) static void refuse_request(dasim_node *self, uint32_t serv
     const dasim_algorithm *a = h->world->stack[h->component].algorithm;
     if (service < use_count(a)) {
         misuse(self,
-               "it sent a request to the optional service %s, but the scenario has none; ask "
+               "it sent a request to the optional service %s, but the scenario gives it none; ask "
                "dasim_has() first",
                a->uses[service].service);
     } else {

@@ -28,6 +28,19 @@ static int harmonic(lua_State *lua)
     return 1;
 }
 
+/* The hints of the sandbox are about scenarios, so this one replaces them. */
+static void explain(GError **error)
+{
+    if (error && *error) {
+        char *message = (*error)->message;
+        (*error)->message = g_strdup_printf(
+            "%.*s; a formula is a Lua expression with n, T, E and H(n), such as 2*(n-1) or "
+            "math.log(n, 2)",
+            (int)strcspn(message, ";"), message);
+        g_free(message);
+    }
+}
+
 formula *formula_new(const char *text, GError **error)
 {
     formula *f = g_new0(formula, 1);
@@ -38,6 +51,7 @@ formula *formula_new(const char *text, GError **error)
     bool fine = sandbox_load(f->box, "formula", source, strlen(source), error);
     g_free(source);
     if (!fine) {
+        explain(error);
         formula_free(f);
         return NULL;
     }
@@ -94,6 +108,7 @@ bool formula_value(formula *f, int64_t n, double t, double e, double *value, GEr
     lua_pushnumber(lua, t);
     lua_pushnumber(lua, e);
     if (!sandbox_call(f->box, 3, 1, FORMULA_INSTRUCTIONS, error)) {
+        explain(error);
         return false;
     }
     int is_number = 0;

@@ -261,11 +261,28 @@ static int line_in_message(const script *s, const char *message)
     return names_file ? (int)strtol(message + size + 1, NULL, 10) : 0;
 }
 
+/* For link.perfect {}, if a module provides a service with the name of the function link(). Returns
+ * NULL or a hint, to be freed. */
+static char *hint_for_reserved_service(const script *s, const char *message)
+{
+    static const char words[] = "attempt to index a function value (global '";
+    const char *at = strstr(message, words);
+    char *name = at ? g_strndup(at + strlen(words), strcspn(at + strlen(words), "'")) : NULL;
+    char *hint = name && s->modules && catalogue_has_service(s->modules, name)
+                     ? g_strdup_printf("; '%s' is a word of the scenario language, so choose "
+                                       "another name in .provides of the module",
+                                       name)
+                     : NULL;
+    g_free(name);
+    return hint;
+}
+
 static void explain_error(script *s, const char *message, GError **error)
 {
     const int line = line_in_message(s, message);
     const char *const *names = (const char *const *)s->names->pdata;
     char *hidden = line > 0 ? hint_for_hidden_function(&s->text, line, names) : NULL;
+    hidden = hidden ? hidden : hint_for_reserved_service(s, message);
     g_set_error(error, SCENARIO_ERROR,
                 s->unreadable ? SCENARIO_ERROR_UNREADABLE : SCENARIO_ERROR_BAD, "%s%s", message,
                 hidden ? hidden : hint_for(message));

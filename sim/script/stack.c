@@ -144,6 +144,27 @@ static const char *describe_operation(const dasim_message *o, char text[96])
     return text;
 }
 
+/* Fields with different names are not compared: a service can pass on bytes that it does not read. */
+static void compare_fields(lua_State *L, int line, const dasim_algorithm *user,
+                           const dasim_algorithm *provider, const dasim_message *expected,
+                           const dasim_message *found)
+{
+    for (const dasim_field *a = expected->fields; a && a->name; a++) {
+        for (const dasim_field *b = found->fields; b && b->name; b++) {
+            const uint32_t size_a = field_type_size(a->type), size_b = field_type_size(b->type);
+            if (strcmp(a->name, b->name) == 0 && a->offset != DASIM_AFTER &&
+                b->offset != DASIM_AFTER && (a->offset != b->offset || size_a != size_b)) {
+                fail_at(
+                    L, line,
+                    "the modules %s and %s do not fit: the field %s of %s has the offset %u and "
+                    "the size %u for %s, but %u and %u for %s",
+                    user->name, provider->name, a->name, found->name, a->offset, size_a, user->name,
+                    b->offset, size_b, provider->name);
+            }
+        }
+    }
+}
+
 /* Both modules declare operations of a service that dasim does not know: compares them. */
 static void compare_operations(lua_State *L, int line, const dasim_algorithm *user,
                                const dasim_algorithm *provider, const char *service,
@@ -160,6 +181,7 @@ static void compare_operations(lua_State *L, int line, const dasim_algorithm *us
                     DASIM_OWN + i, service, describe_operation(&expected[i], here), user->name,
                     describe_operation(found, there), provider->name);
         }
+        compare_fields(L, line, user, provider, &expected[i], found);
     }
 }
 

@@ -65,6 +65,8 @@ Test (formula, an_error_names_no_word_that_the_formula_lacks) {
 Test (formula, without_a_value_is_an_error) {
     expect_refused("2*(n-1", "formula:1:");
     expect_refused("m+1", "formula:1:");
+    expect_refused("2n-2", "near '2n'; a formula is a Lua expression with n, T, E and H(n)");
+    expect_refused("3*log2(n)", "such as 2*(n-1) or math.log(n, 2)");
     expect_refused("'many'", "has no value for n = 3");
     expect_refused("1/0", "has no value for n = 3");
     expect_refused("H(n/2)", "formula:1:");
