@@ -474,8 +474,8 @@ static inline uint32_t dasim_ring_node(dasim_node *self, uint64_t position)
 }
 
 /* Returns true if the scenario gives this service of `uses` to this algorithm, as in
- * `failure_detector = ...`; one that only a component below has does not count. To share one, put it
- * into a Lua variable. Needed only if the service is optional. */
+ * `failure_detector = ...`; one that only a component below has does not count. To share one, put
+ * it into a Lua variable. Needed only if the service is optional. */
 static inline bool dasim_has(const dasim_node *self, uint32_t service)
 {
     return self->below >> service & 1;

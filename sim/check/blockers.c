@@ -417,6 +417,7 @@ char *blockers_of_try(blocker_sets *sets, uint32_t node, uint32_t index, guint n
                 set_owners(sets, c, end, out);
             } else {
                 set_owner(sets, taken_as_lock(d, end->object, target->word), out);
+                out->is_only_posted = is_only_posted(d, end->object, target->word);
                 out->can_be_request = !dasim_is_update(c->failed_op);
             }
             return call_words(d, c, end, target->word);

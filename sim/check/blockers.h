@@ -82,6 +82,7 @@ typedef struct blocked_call {
     int64_t taken_at;    /* all owners of this lock have held it since then */
     uint64_t failures;   /* blockers_of_try(): attempts in a row */
     int64_t tried_at;    /* blockers_of_try(): the last of them */
+    bool is_only_posted; /* blockers_of_try(): see is_only_posted() */
     bool can_be_request; /* blockers_of_try(): it polls a semaphore, or only reads a word */
     moment_of_run since; /* it began to wait, or the last process that could have helped left */
 } blocked_call;

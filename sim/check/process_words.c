@@ -48,6 +48,11 @@ static void append_holders(const process_graph *g, GString *text, const process 
         return;
     }
     const process *ended = ended_holder(g, p);
+    if (ended && p->blocked.is_only_posted) { /* it can be an item, which nobody has to return */
+        g_string_append(text, ", whose last unit was taken by ");
+        append_name(g, text, ended);
+        return;
+    }
     if (ended) {
         g_string_append(text, ", which ");
         append_name(g, text, ended);

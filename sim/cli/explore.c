@@ -268,6 +268,7 @@ static bool read_options(const arguments *a, exploration *x)
     uint64_t entries = 0, in_flight = 0, jobs = g_get_num_processors();
     int64_t memory = (int64_t)x->options.memory;
     const char *list = arguments_value(a, "faults");
+    x->options.is_persistent = arguments_value(a, "states") != NULL;
     if (!read_number(a, "states", UINT32_MAX - 2, &x->options.states) ||
         !read_number(a, "entries", 1000, &entries) ||
         !read_number(a, "in-flight", 1000, &in_flight) || !read_number(a, "jobs", 1000, &jobs) ||

@@ -540,7 +540,8 @@ const char *search_limit(search_end end)
     case SEARCH_INTERRUPTED:
         return "the search was interrupted";
     case SEARCH_COUNTS:
-        return "a process does not come back to where it was";
+        return "a process has not come back to where it was, and only --states lets the search go "
+               "on";
     default:
         return NULL;
     }

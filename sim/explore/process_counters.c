@@ -20,8 +20,8 @@ typedef struct same_call {
 
 typedef struct variable {
     char *name;
-    int64_t value;
-    bool has_changed;
+    int64_t values[SAMPLES]; /* the different ones */
+    uint32_t count;
 } variable;
 
 static same_call most_frequent(const process_steps *p)
@@ -61,20 +61,27 @@ static void take_variable(void *context, uint32_t index, const char *name, int64
 {
     GArray *variables = context;
     if (index == variables->len) {
-        const variable new = {g_strdup(name), value, false};
+        const variable new = {.name = g_strdup(name)};
         g_array_append_val(variables, new);
     }
     variable *v = &g_array_index(variables, variable, index);
-    v->has_changed |= v->value != value && g_str_equal(v->name, name);
+    bool is_new = g_str_equal(v->name, name) && v->count < SAMPLES;
+    for (uint32_t i = 0; i < v->count; i++) {
+        is_new &= v->values[i] != value;
+    }
+    if (is_new) {
+        v->values[v->count++] = value;
+    }
 }
 
-/* "`i` and `tries`"; returns how many there are. */
+/* "`i` and `tries`"; returns how many there are. A variable with few values does not explain why
+ * the samples differ. */
 static uint32_t append_changed(const GArray *variables, GString *text)
 {
     uint32_t count = 0;
     for (guint i = 0; i < variables->len; i++) {
         const variable *v = &g_array_index(variables, variable, i);
-        if (v->has_changed) {
+        if (v->count >= SAMPLES / 2) {
             g_string_append_printf(text, "%s`%s`", count++ > 0 ? " and " : "", v->name);
         }
     }
@@ -90,6 +97,22 @@ static void note_next(void *next, uint64_t key, int64_t number)
     if (!process_waits((uint32_t)number)) {
         g_array_append_val(*list, index);
     }
+}
+
+/* For each position, those that can follow it. Release it with free_graph(). */
+static GArray **graph_of(const process_steps *p)
+{
+    GArray **next = g_new0(GArray *, p->positions->len);
+    map_each(&p->after, note_next, next);
+    return next;
+}
+
+static void free_graph(GArray **next, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        g_clear_pointer(&next[i], g_array_unref);
+    }
+    g_free(next);
 }
 
 static bool is_in_loop(GArray *const *next, uint32_t count, uint32_t index)
@@ -124,9 +147,8 @@ static bool can_take_port(const process_steps *p, const position *at)
 static char *loop_with_ports(const process_steps *p)
 {
     const uint32_t count = p->positions->len;
-    GArray **next = g_new0(GArray *, count);
+    GArray **next = graph_of(p);
     char *words = NULL;
-    map_each(&p->after, note_next, next);
     for (uint32_t i = 1, tries = 0; i < count && tries < VALUES_MIN && words == NULL; i++) {
         const position *at = &g_array_index(p->positions, position, i);
         tries += can_take_port(p, at);
@@ -140,10 +162,7 @@ static char *loop_with_ports(const process_steps *p)
             g_free(name);
         }
     }
-    for (uint32_t i = 0; i < count; i++) {
-        g_clear_pointer(&next[i], g_array_unref);
-    }
-    g_free(next);
+    free_graph(next, count);
     return words;
 }
 
@@ -164,35 +183,41 @@ char *process_steps_slow_socket(const process_steps *p)
     return NULL;
 }
 
+/* If the process can return to the newest of these positions, their number has stopped growing. */
+static bool has_stopped_growing(const process_steps *p, const same_call *c)
+{
+    GArray **next = graph_of(p);
+    const bool has = is_in_loop(next, p->positions->len, c->last[(c->count - 1) % SAMPLES]);
+    free_graph(next, p->positions->len);
+    return has;
+}
+
 char *process_steps_counter(process_steps *p)
 {
     const same_call most = most_frequent(p);
-    if (most.count < VALUES_MIN) {
+    if (most.count < VALUES_MIN || has_stopped_growing(p, &most)) {
         return loop_with_ports(p);
     }
     GArray *variables = g_array_new(FALSE, FALSE, sizeof(variable));
-    GString *text = g_string_new(NULL);
+    GString *text = g_string_new("process ");
     uint32_t process = g_array_index(p->positions, position, most.last[0]).process;
     for (uint32_t i = 0; i < SAMPLES; i++) {
         process_go_to(p, most.last[i]);
         scenario_process_numbers(p->scenario, process, take_variable, variables);
     }
-    uint32_t count = append_changed(variables, text);
-    g_string_append(text, count > 0 ? " of process " : "process ");
+    GString *names = g_string_new(NULL);
+    const uint32_t count = append_changed(variables, names);
     append_visible(text, scenario_process_name(p->scenario, process));
+    g_string_append_printf(text, " has been in %" PRIu32 " different states in line %" PRIu32,
+                           most.count, most.line);
     if (count == 0) {
-        g_string_append_printf(
-            text,
-            " has been in %" PRIu32 " different states in line %" PRIu32
-            ": perhaps a table, a string or the count of a recursive mutex grows",
-            most.count, most.line);
+        g_string_append(text,
+                        ": perhaps a table, a string or the count of a recursive mutex grows");
     } else {
-        g_string_append_printf(text,
-                               " ha%s had %" PRIu32 " values in line %" PRIu32
-                               "; without %s, the search could end",
-                               count > 1 ? "ve" : "s", most.count, most.line,
-                               count > 1 ? "them" : "it");
+        g_string_append_printf(text, ", and %s still change%s; without %s, the search could end",
+                               names->str, count > 1 ? "" : "s", count > 1 ? "them" : "it");
     }
+    g_string_free(names, TRUE);
     for (guint i = 0; i < variables->len; i++) {
         g_free(g_array_index(variables, variable, i).name);
     }

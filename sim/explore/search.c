@@ -390,7 +390,7 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
     can_end &= waiting != 0 || !x->steps.has_requests;
     if (x->options->processes && process_steps_error(x->options->processes)) {
         b->end = SEARCH_PROBLEM;
-    } else if (b->end == SEARCH_COMPLETE && x->options->processes &&
+    } else if (b->end == SEARCH_COMPLETE && x->options->processes && !x->options->is_persistent &&
                process_steps_are_endless(x->options->processes)) {
         b->end = SEARCH_COUNTS;
     } else if (b->end == SEARCH_COMPLETE && x->steps.events == 0 && can_end) {

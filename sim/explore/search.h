@@ -39,6 +39,7 @@ typedef struct search_options {
     uint32_t bound_count;
     uint32_t in_flight; /* states with more messages from a node to another are, too; 0: no limit */
     uint64_t states;    /* maximum; 0: 2^32 - 2 */
+    bool is_persistent; /* it goes on even if process_steps_are_endless() */
     uint64_t memory;    /* bytes, maximum; 0: no limit */
     int64_t end_at;     /* us of g_get_monotonic_time(); 0: no limit */
     uint32_t jobs;      /* processors that it may use; the result does not depend on it */

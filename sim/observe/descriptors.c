@@ -246,7 +246,8 @@ static void follow_improvised(descriptors *d, caller *c, const open_end *end,
     uint32_t is_other = improvised_lock_holder(before) >= 0 && known->held.owner != c;
     const improvised_lock after = {c->node,
                                    improvised_lock_after(before, is_other, c->op, answer),
-                                   {.owner = c, .taken_at = now}};
+                                   {.owner = c, .taken_at = now},
+                                   c->since.record};
     if (after.state != before && improvised_lock_holder(before) >= 0 && !is_other) {
         ((object_use *)map_at(&c->uses, end->object))->last_release = c->since.record;
     }
@@ -258,10 +259,28 @@ static void follow_improvised(descriptors *d, caller *c, const open_end *end,
     }
 }
 
+/* Does the process that has taken the only post wait for a lock that it has released since then?
+ * Then it can have begun its next round, and the post was a request. */
+static bool has_begun_next_round(const improvised_lock *l)
+{
+    const caller *c = l->held.owner;
+    const open_end *end = c && c->op == DASIM_WAIT ? end_at(c, c->call.descriptor) : NULL;
+    return (l->state & IMPROVISED_POSTED) && end &&
+           use_of(c, end->object).last_release > l->changed_by;
+}
+
 const held_lock *taken_as_lock(const descriptors *d, uint64_t object, uint32_t word)
 {
     const improvised_lock *known = find_improvised(d, object, word);
-    return known && improvised_lock_holder(known->state) >= 0 ? &known->held : NULL;
+    return known && improvised_lock_holder(known->state) >= 0 && !has_begun_next_round(known)
+               ? &known->held
+               : NULL;
+}
+
+bool is_only_posted(const descriptors *d, uint64_t object, uint32_t word)
+{
+    const improvised_lock *known = find_improvised(d, object, word);
+    return known && (known->state & IMPROVISED_POSTED);
 }
 
 /* The last descriptor of an open file releases its lock. */

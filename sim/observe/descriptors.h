@@ -134,7 +134,8 @@ static inline uint64_t lock_key(uint64_t object, uint64_t opened)
 /* A semaphore or a word, see improvised_lock.h. */
 typedef struct improvised_lock {
     uint32_t node, state;
-    held_lock held; /* only its owner, and the end of the owner */
+    held_lock held;      /* only its owner, and the end of the owner */
+    uint64_t changed_by; /* the record of the call that has led to `state` */
 } improvised_lock;
 
 typedef struct descriptors {
@@ -183,6 +184,8 @@ const held_lock *lock_at(const descriptors *d, const open_end *end);
 bool has_opened(const caller *c, uint64_t opened);
 /* NULL unless the semaphore (word 0) or the word is used as a lock, and is taken. */
 const held_lock *taken_as_lock(const descriptors *d, uint64_t object, uint32_t word);
+/* Has the semaphore had one post while it was free, which no taker has returned yet? */
+bool is_only_posted(const descriptors *d, uint64_t object, uint32_t word);
 object_use use_of(const caller *c, uint64_t object);
 /* NULL: the descriptor is not open. */
 const open_end *end_at(const caller *c, int32_t descriptor);

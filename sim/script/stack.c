@@ -144,7 +144,7 @@ static const char *describe_operation(const dasim_message *o, char text[96])
     return text;
 }
 
-/* Fields with different names are not compared: a service can pass on bytes that it does not read. */
+/* Fields with different names are not compared: a service can pass on bytes unread. */
 static void compare_fields(lua_State *L, int line, const dasim_algorithm *user,
                            const dasim_algorithm *provider, const dasim_message *expected,
                            const dasim_message *found)

@@ -4,8 +4,8 @@
  * property() of the scenario must also return the same words. If the first run has a data race,
  * this is probably the reason, so drafts must have one, too, except for a hang. And
  * a draft must not break an assumption of an algorithm that the first run has kept, have worse
- * losses (losses.h) or crashes (fault_model.h), fail for lack of a request, or end at a limit if the
- * first run does not.
+ * losses (losses.h) or crashes (fault_model.h), fail for lack of a request, or end at a limit if
+ * the first run does not.
  */
 #ifndef DASIM_SHRINK_TRIAL_H
 #define DASIM_SHRINK_TRIAL_H

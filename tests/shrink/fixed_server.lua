@@ -22,7 +22,9 @@ local register = algorithm {
   },
   on_message = {
     ASK = function(me, m)
-      if m.write and m.number > me.last[m.from] then me.last[m.from], me.value = m.number, m.value end
+      if m.write and m.number > me.last[m.from] then
+        me.last[m.from], me.value = m.number, m.value
+      end
       me:send(m.from, "REPLY", { number = m.number, value = me.value })
     end,
     REPLY = function(me, m)
@@ -33,6 +35,8 @@ local register = algorithm {
 }
 return scenario {
   nodes = 4, run = register {}, links = { latency = exponential("2ms") },
-  workload = request_clients { clients = { 1, 2, 3 }, think = exponential("10ms"), requests = 30, reads = "50%" },
+  workload = request_clients {
+    clients = { 1, 2, 3 }, think = exponential("10ms"), requests = 30, reads = "50%",
+  },
   faults = { every("100ms", crash(random_node { 1, 2, 3 }, { lasts = "30ms" })) },
 }

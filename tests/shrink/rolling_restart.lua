@@ -59,6 +59,8 @@ local mirror = algorithm {
 }
 return scenario {
   nodes = 3, run = mirror {}, links = { latency = uniform("1ms", "2ms") },
-  workload = request_clients { clients = { 2 }, think = exponential("100ms"), requests = 30, reads = "70%" },
+  workload = request_clients {
+    clients = { 2 }, think = exponential("100ms"), requests = 30, reads = "70%",
+  },
   faults = { every("200ms", crash(random_node { 0, 1 }, { lasts = "100ms" })) },
 }

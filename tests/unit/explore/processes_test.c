@@ -528,8 +528,10 @@ Test (processes, name_the_variable_without_which_the_search_could_end) {
         cr_assert(explore_prepare(&x, s, NULL) && explore_run(&x, NULL));
         cr_expect_eq(x.result.end, cases[i].end, "%d", x.result.end);
         const char *limit = explore_limit(&x);
-        cr_expect(strstr(limit, ": `tries` of process a has had ") != NULL, "%s", limit);
-        cr_expect(g_str_has_suffix(limit, " values in line 3; without it, the search could end"),
+        cr_expect(strstr(limit, ": process a has been in ") != NULL, "%s", limit);
+        cr_expect(g_str_has_suffix(
+                      limit,
+                      " in line 3, and `tries` still changes; without it, the search could end"),
                   "%s", limit);
         explore_clear(&x);
         scenario_free(s);

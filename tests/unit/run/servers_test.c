@@ -391,6 +391,19 @@ Test (servers, to_poll_a_word_that_no_process_changes_is_no_success) {
 #define IN_ORDER(first, second)                                                                    \
     LATER(FROM_ZERO "p:wait(" #first ") p:sleep('20ms') p:wait(" #second ")")
 
+Test (servers, workers_that_take_turns_at_waiting_have_no_deadlock_after_their_only_job) {
+#define WAITS_IN_TURN SERVES("p:lock(m) p:wait(jobs) p:unlock(m) p:sleep('1ms')")
+    expect_verdict("", WAITS_IN_TURN WAITS_IN_TURN ON(0, OPENS "p:post(jobs)"),
+                   VERDICT_INCONCLUSIVE, "jobs");
+}
+
+Test (servers, a_consumer_that_has_ended_does_not_hold_its_item) {
+    expect_verdict("",
+                   ON(0, FROM_ZERO "p:post(a)") ON(0, FROM_ZERO "p:wait(a)")
+                       ON(0, FROM_ZERO "repeat p:sleep('1ms') until p:try_wait(a)"),
+                   VERDICT_VIOLATED, "whose last unit was taken by p2");
+}
+
 Test (servers, a_semaphore_that_starts_at_zero_can_be_a_lock) {
     expect_verdict("", ON(0, FROM_ZERO "p:post(a) p:post(b)") IN_ORDER(a, b) IN_ORDER(b, a),
                    VERDICT_VIOLATED, "has taken; from");
