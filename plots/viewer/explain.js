@@ -210,7 +210,7 @@ function reasonWithoutTime(run, violation) {
     const withoutOwnTime = (words, time) => (!property && time.replace('us', 'µs') === formatDuration(run.at[violation.index]) ? '' : words);
     const starts = whole.match(/; from \d[\d.]*(?: [nµum]?s)? on, (?:none of them|it) can(?:not)? continue(?=;|$)/g) ?? [];
     const reason = whole
-        .replace(/^at (\d[\d.]* [nµum]?s) /, withoutOwnTime).replace(/(?<! last) at (\d[\d.]* [nµum]?s)$/, withoutOwnTime)
+        .replace(/^at (\d[\d.]* [nµum]?s) /, withoutOwnTime).replace(/(?<! last| arrived) at (\d[\d.]* [nµum]?s)$/, withoutOwnTime)
         .replace(starts.length === 1 ? starts[0] : '', ''); /* several groups of processes are stuck from different times on */
     if (property && ELLIPSIS.test(reason)) {
         return `The property says that ${property[1]}, but ${reason}`;
@@ -400,7 +400,8 @@ const isSameChange = (run, { kind, index }, words) => kind === 'changed' &&
 /* A property of elections can blame an old fault, although a node is paused at the violation. Returns at most one text. */
 function unnamedPause(violation, reasons) {
     const isCurrent = ({ kind, fault }) => kind === 'pause' && fault.from <= violation.index && (fault.lasts || fault.to >= violation.index);
-    return ELECTIONS.includes(violation.property) && !violation.reason.includes('paused') ? reasons.filter(isCurrent).slice(0, 1).map(({ text }) => text) : [];
+    const isNamed = /paused(?! when)/.test(violation.reason ?? ''); /* "was paused when ..." has no times, and is no cause */
+    return ELECTIONS.includes(violation.property) && !isNamed ? reasons.filter(isCurrent).slice(0, 1).map(({ text }) => text) : [];
 }
 
 /* [best, others]: all causes that the property names, in its order; without any, those of the page.

@@ -15,6 +15,7 @@
  * - A message is not late for a violation of safety if it was sent at the same time: no latency would have been short enough.
  * - If a node crashes several times between the grants to two holders, the first crash comes first: it has lost the earlier grant.
  * - Of the messages in flight, one that was overtaken by the message that caused the violation comes first.
+ * - If the property is about the order of messages, one that reaches its node only after the violation comes first.
  * - An overtaking explains little if the arrival of the faster message is not in the causal past of the violation.
  * - A message that has only queued behind another reason on its link comes after that one.
  * - A slow message comes after a reason that has cost far more time, such as a long pause, unless that ended long ago.
@@ -47,6 +48,7 @@ const SAME_RATE = 0.1; /* rates of a clock that differ by at most this share are
 const USUAL_DRIFT = 1e6; /* ppb; a real clock has less, also while it is synchronised */
 
 const FORGOTTEN = -50; /* what befell a message before a crash then comes after the crash, and an old message after a later fault */
+const OUT_OF_ORDER = 15; /* puts a message that has come too late for a property of order before a crash within a broadcast */
 const LATE = 1.5; /* a message is late if it takes at least so many times the usual latency */
 const FAR_LONGER = 8; /* a time is far longer than another one if it is at least so many times as long */
 
@@ -64,6 +66,7 @@ const FAR_LONGER = 8; /* a time is far longer than another one if it is at least
  * overtaken   the node that others have passed while it waited, if the property is about that; or -1
  * losses      the records of lost messages
  * isElection  is the property about leaders? Then a message of a lock that is still in flight explains nothing
+ * isAboutOrder  is it about the order in which messages arrive?
  * hasHolders  are the anchors grants of a resource?
  * lastStep    if two indications contradict each other: the cause of the later one, whose messages can change neither; or -1
  * lastTimer   the last timer in the causal past
@@ -85,6 +88,7 @@ function sceneOf(run, violation, { nodes, anchors, isContradiction }) {
     }
     return {
         index, named, nodes, anchors, pasts, reach, isLasting, losses, isWaiting: isAboutWait(violation), isElection: ELECTIONS.includes(violation.property),
+        isAboutOrder: MESSAGE_ORDERS.includes(violation.property),
         operations: [...(violation.reason ?? '').matchAll(/\(record (\d+)/g)].map(([, number]) => indexOfRecord(run, Number(number))),
         subjects: isLasting ? [] : ['resource', 'object'].map((field) => [field, numbersAfter(field, violation.reason ?? '')]).filter(([, values]) => values.length > 0),
         overtaken: Number(/node (\d+) (?:still waits|has waited)/.exec(ORDERS.includes(violation.property) ? violation.reason : '')?.[1] ?? -1),
@@ -112,6 +116,8 @@ function stepsTo(run, index, passesHolders = false) {
 }
 
 const ORDERS = ['granted_in_order', 'bounded_bypass'];
+
+const MESSAGE_ORDERS = ['fifo_order', 'causal_order', 'total_order', 'consistent_cut'];
 
 const ELECTIONS = ['one_leader_per_term', 'agreement_on_leader'];
 
@@ -426,9 +432,11 @@ function oddMessages(run, scene) {
         const isAbsent = isMissing(run, scene, m);
         const couldArrive = isOver || scene.isLasting || run.at[sent] < run.at[index];
         const by = overtaking[m] >= 0 && run.messageEnd[overtaking[m]] <= index ? overtaking[m] : -1;
+        const isAwaited = scene.isAboutOrder && end > index && to === run.node[index];
+        const outOfOrder = isAwaited ? OUT_OF_ORDER + (run.what[run.whatOf[sent]].label === 'MARKER') : 0;
         if (by >= 0) {
             const isUnseen = !scene.isLasting && run.messageEnd[by] > scene.reach[to];
-            const more = 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : isUnseen ? FORGOTTEN : 0);
+            const more = outOfOrder + 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : isUnseen ? FORGOTTEN : 0);
             found.push({ kind: 'overtaken', m, by, index: end, weight: WEIGHTS.overtaken + more, at: run.at[end] });
         } else if (isOver && !isDelayed(run, m, latency) && missedTimeout(run, scene, m) !== undefined) {
             add('afterTimeout');
@@ -438,7 +446,7 @@ function oddMessages(run, scene) {
         } else if (latency > late && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
             const isUsual = end >= 0 && usualOnLink(run, m) > 0 && !isDelayed(run, m, latency) && (isOver || !scene.nodes.includes(to));
             if (!isUsual || (!scene.isLasting && (isAbsent || scene.steps.includes(sent)))) {
-                const more = Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20);
+                const more = outOfOrder + Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20);
                 add('late', more + (isUsual ? WEIGHTS.longWay - WEIGHTS.late : 0));
             }
         } else if (!isOver && isAbsent && !isTwinOfCause(run, scene, m) && !isOnTime(run, scene, m) && !(scene.isElection && serviceOf(run, sent) === 'mutex') && isInvolved(run, scene, m)) {

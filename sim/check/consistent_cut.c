@@ -37,7 +37,8 @@ typedef struct cut_channel {
     struct cut_channel *next_in, *next_out; /* with the same receiver, with the same sender */
     uint64_t newest;                        /* the latest SEND whose message has arrived, ... */
     moment_of_run arrival;                  /* ... and its first RECEIVE */
-    uint64_t last_receive;                  /* of any message */
+    moment_of_run first_after_cut; /* the first RECEIVE of a SEND after the sender's last cut */
+    uint64_t last_receive;         /* of any message */
     uint64_t stale;          /* the last RECEIVE of a MARKER that its snapshot no longer needed */
     uint64_t followed_stale; /* the last such RECEIVE that a message has followed */
     uint64_t marked;         /* a message that was sent before this is too late for a MARKER, ... */
@@ -239,7 +240,7 @@ static void on_start(cuts *self, snapshot *s, const record *r)
         own->start = r->number;
         own->future_from = find_future(self, s, r->node);
         if (own->future_from != NOBODY) {
-            own->future = channel(self, r->node, own->future_from)->arrival;
+            own->future = channel(self, r->node, own->future_from)->first_after_cut;
         }
     }
 }
@@ -358,8 +359,11 @@ static bool on_message(cuts *self, const record *r, finding *v)
     c->last_receive = r->number;
     c->followed_stale = c->stale;
     if (r->cause > c->newest) {
-        c->newest = r->cause;
         c->arrival = (moment_of_run){r->number, r->at};
+        if (c->newest <= self->of[r->peer].last_cut) {
+            c->first_after_cut = c->arrival;
+        }
+        c->newest = r->cause;
     }
     if (r->cause < c->marked && is_copy) {
         doubt(self,

@@ -34,7 +34,7 @@ static int64_t median_delay(const GArray *arrows)
     for (guint i = 0; i < arrows->len; i++) {
         const message_arrow *message = &g_array_index(arrows, message_arrow, i);
         int64_t delay = delay_of(message);
-        if (message->fate == MESSAGE_ARRIVED) {
+        if (message->fate == MESSAGE_ARRIVED && message->sender != message->receiver) {
             g_array_append_val(delays, delay);
         }
     }

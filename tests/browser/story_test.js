@@ -115,6 +115,8 @@ const CAUSES = {
     late_copy: /^The accesses of nodes 0, 1 and 3 to the memory never end\. [^.]*ASK_READ /,
     two_copies: /Another possible cause: REQUEST .* twice, the second time at 31\.0 ms\.$/,
     bypassed_after_loss: /^Node 0 has waited .* Before that, REQUEST .* from node 1 to node 3 was lost at 50\.0 ms/,
+    overtaken_marker: /^Before node 1 recorded its state, it received at 12\.0 ms .* Before that, MARKER from node 0 was delayed by 5\.00 ms/,
+    overtaken_after_a_crash: /Before that, DATA from node 1 was delayed by 100 ms on its way to node 2/,
     two_violations: /^Node 0 names node 1, node 1 names node 1, node 2 names no leader, but the highest live node is 2; /,
 };
 

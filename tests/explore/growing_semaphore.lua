@@ -1,5 +1,5 @@
 -- The semaphore grows without a bound, but `i` does not, so it is not blamed.
--- explore --states 5000 | 3 | the limit of --states is reached$
+-- explore --states 5000 | 3 | the limit of --states is reached; [0-9]+ steps
 local function producer(p)
   p:serve()
   local items = p:semaphore("items", 0)
