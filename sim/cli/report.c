@@ -6,7 +6,8 @@
 
 static const option options[] = {
     {"compare", "NAME",
-     "compare the values of this parameter (default: the first whose values are no numbers)"},
+     "compare the values of this parameter (default: the first whose values are no numbers, "
+     "if possible one that all cells have)"},
     METRIC_OPTION,
     {"out", "FILE", "or -o FILE: write to this file (default: standard output)"},
     {0},

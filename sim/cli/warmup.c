@@ -71,10 +71,9 @@ static void append_change(GString *text, const warm_up_result *r)
     }
 }
 
-static void append_result(const char *file, const grid *g, const warm_up_result *r,
-                          const char *early_end, GString *text)
+static void append_result(const grid *g, const warm_up_result *r, const char *early_end,
+                          GString *text)
 {
-    append_visible(text, file);
     if (early_end) {
         g_string_append(text, "\n  ");
         append_visible(text, early_end);
@@ -176,17 +175,38 @@ static bool run_all(const arguments *a, const grid *g, warm_up *w, int *status)
     return fine;
 }
 
+/* `service`: its words for the heading. Returns false if the warm-up is not known. */
+static bool append_service(const char *file, const char *service, const grid *g, const warm_up *w,
+                           bool of_lock, GString *text)
+{
+    warm_up_result r;
+    warm_up_find(w, of_lock, &r);
+    append_visible(text, file);
+    g_string_append(text, service);
+    append_result(g, &r, warm_up_early_end(w), text);
+    return r.cut < r.length && !r.changes && r.hidden == 0 && r.disturbed_at == 0 &&
+           r.inconclusive == 0;
+}
+
+static bool append_services(const char *file, const grid *g, const warm_up *w, GString *text)
+{
+    const bool has_lock = warm_up_has_requests(w, true);
+    if (!has_lock || !warm_up_has_requests(w, false)) {
+        return append_service(file, "", g, w, has_lock, text);
+    }
+    bool is_found = append_service(file, ", the lock", g, w, true, text);
+    is_found &= append_service(file, ", the memory", g, w, false, text);
+    g_string_append(text, is_found ? "If both need a warm-up, use the longer one.\n" : "");
+    return is_found;
+}
+
 static int find_warm_up(const arguments *a, const grid *g)
 {
     warm_up *w = warm_up_new();
     int status = EXIT_USAGE;
     if (run_all(a, g, w, &status)) {
-        warm_up_result r;
         GString *text = g_string_new(NULL);
-        warm_up_find(w, &r);
-        append_result(a->words->pdata[0], g, &r, warm_up_early_end(w), text);
-        bool is_found = r.cut < r.length && !r.changes && r.hidden == 0 && r.disturbed_at == 0 &&
-                        r.inconclusive == 0;
+        const bool is_found = append_services(a->words->pdata[0], g, w, text);
         status = !cli_print(text) ? EXIT_FILE : is_found ? EXIT_AS_EXPECTED : EXIT_INCONCLUSIVE;
         g_string_free(text, TRUE);
     }
@@ -231,6 +251,7 @@ const command command_warmup = {
         "order of time, and so are runs of very different lengths; the longer warm-up counts.\n"
         "MSER-5 (White 1997) finds the end of the warm-up. Write the result into the scenario as\n"
         "`warm_up`. As in `waiting_ns`, an entry that needs several resources is one request.\n"
+        "If clients use both a lock and a memory, each has its own result.\n"
         "\n"
         "Exit status: 0 found; 1 a module or an assertion failed; 3 the runs are too short or\n"
         "inconclusive, the times do not become stable, or a warm-up would hide a long wait.",

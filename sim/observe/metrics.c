@@ -333,7 +333,7 @@ static void on_access(metrics *m, const record *r)
         break;
     case ACCESS_COMPLETED:
         if (accesses_last_since(m->accesses) >= m->warm_up) {
-            metrics_time_request(m, accesses_last_since(m->accesses), r->at);
+            metrics_time_request(m, accesses_last_since(m->accesses), r->at, false);
             censored_times_note(m, r->type == DASIM_READ_DONE ? TIME_READ : TIME_WRITE,
                                 accesses_last_since(m->accesses), r->at);
         }
@@ -406,7 +406,7 @@ static void on_response(metrics *m, const record *r)
         censored_times_note(m, TIME_RESPONSE, since, r->at);
         m->answers.of[kind]++;
         if (!m->has_lock && !m->accesses) {
-            metrics_time_request(m, since, r->at);
+            metrics_time_request(m, since, r->at, false);
         }
     }
 }

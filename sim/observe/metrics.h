@@ -30,6 +30,7 @@
 /* One value of the waiting time or the time of an access; without these, of the response time. */
 typedef struct timed_request {
     int64_t at, took; /* ns */
+    bool is_of_lock;
 } timed_request;
 
 /* Results, which only metrics.c and metrics_locks.c change. */

@@ -260,7 +260,7 @@ static inline int64_t count_waiting(metrics *m, uint32_t node, const lock_use *u
     int64_t granted_at = m->together == 1 ? use->granted_at : of_node->granted_at;
     histogram_add(m->waiting, granted_at - since);
     censored_times_note(m, TIME_WAITING, since, granted_at);
-    metrics_time_request(m, since, granted_at);
+    metrics_time_request(m, since, granted_at, true);
     return granted_at;
 }
 

@@ -16,10 +16,10 @@ void metrics_begin_request(metrics *m, int64_t at);
 /* An entry or an access is completed: everything until now belongs to the measured part. */
 void metrics_complete(metrics *m, costs *c, int64_t at, bool is_early);
 
-static inline void metrics_time_request(metrics *m, int64_t since, int64_t until)
+static inline void metrics_time_request(metrics *m, int64_t since, int64_t until, bool is_of_lock)
 {
     if (m->timed_requests) {
-        timed_request request = {since, until - since};
+        timed_request request = {since, until - since, is_of_lock};
         g_array_append_val(m->timed_requests, request);
     }
 }

@@ -7,6 +7,7 @@
 
 #include "observe/censored_times.h"
 #include "observe/measured_work.h"
+#include "script/units.h"
 #include "statistics/statistics.h"
 #include "sweep/result.h"
 #include "sweep/store.h"
@@ -142,6 +143,8 @@ void analysis_find_differences(analysis *a);
 /* "nodes=4 loss=1%": all parameters that differ between cells, except `omitted`, which can be
  * NULL. */
 char *analysis_label(const analysis *a, const analysis_cell *c, const char *omitted);
+/* Reads the value of a parameter: a number, with or without a unit. Returns false if it is none. */
+bool analysis_parse_number(const char *text, dimension *d, double *value);
 /* For one of several labels: replaces an empty one, which a table would call "all runs". */
 void analysis_name_defaults(char **label);
 /* All parameters except `omitted`, also those that are the same in all cells. */

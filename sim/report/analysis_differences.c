@@ -4,6 +4,7 @@
 #include "script/units.h"
 #include "text/escape.h"
 
+#include <math.h>
 #include <string.h>
 
 static void add_parameter(analysis_cell *c, const char *name, const char *value)
@@ -174,6 +175,24 @@ static void unify_spellings(analysis *a)
     }
     g_hash_table_destroy(first);
     g_hash_table_destroy(twins);
+}
+
+bool analysis_parse_number(const char *text, dimension *d, double *value)
+{
+    char *end;
+    quantity q;
+    double number = g_ascii_strtod(text, &end);
+    if (end != text && *end == '\0' && isfinite(number)) {
+        *d = DIMENSION_NUMBER;
+        *value = number;
+        return true;
+    }
+    if (quantity_parse(text, &q, NULL) != UNITS_FINE) {
+        return false;
+    }
+    *d = q.dimension;
+    *value = (double)q.value;
+    return true;
 }
 
 void analysis_name_defaults(char **label)

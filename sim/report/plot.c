@@ -177,7 +177,8 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
     for (guint i = 0; i < f->cells->len; i++) {
         guint cell = g_array_index(f->cells, guint, i);
         const analysis_cell *c = f->analysis->cells->pdata[cell];
-        const uint64_t values = analysis_mean(&m->cells[cell]).runs;
+        const uint64_t values =
+            analysis_has_values(&m->cells[cell]) ? analysis_mean(&m->cells[cell]).runs : 0;
         missing += c->seeds->len - values;
         single += values == 1;
         censored += analysis_censored(c, m);

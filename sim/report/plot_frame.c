@@ -10,30 +10,11 @@ G_DEFINE_QUARK(dasim - plot - error - quark, plot_error)
 
 /* ------------------------------------------------------------------------------------ values */
 
-/* A plain number, or a quantity with a unit such as "10ms". "inf" has no position on an axis. */
-static bool parse_number(const char *text, dimension *d, double *value)
-{
-    char *end;
-    quantity q;
-    double number = g_ascii_strtod(text, &end);
-    if (end != text && *end == '\0' && isfinite(number)) {
-        *d = DIMENSION_NUMBER;
-        *value = number;
-        return true;
-    }
-    if (quantity_parse(text, &q, NULL) != UNITS_FINE) {
-        return false;
-    }
-    *d = q.dimension;
-    *value = (double)q.value;
-    return true;
-}
-
 double plot_axis_value(const plot_axis *axis, const char *value)
 {
     dimension d;
     double number = 0;
-    parse_number(value, &d, &number);
+    analysis_parse_number(value, &d, &number);
     return number / axis->scale;
 }
 
@@ -60,7 +41,7 @@ static void find_unit(plot_axis *axis)
     bool has_dimension = false;
     axis->is_number = true;
     for (guint i = 0; i < axis->values->len; i++) {
-        bool fits = parse_number(axis->values->pdata[i], &d, &value) &&
+        bool fits = analysis_parse_number(axis->values->pdata[i], &d, &value) &&
                     (value == 0 || !has_dimension || common == d);
         axis->is_number &= fits;
         common = fits && value != 0 ? d : common;
@@ -143,8 +124,9 @@ static bool is_same_value(const char *a, const char *b)
     const double exact_max = 0x1p53; /* larger integers can differ although their doubles do not */
     dimension of_a, of_b;
     double x, y;
-    return strcmp(a, b) == 0 || (parse_number(a, &of_a, &x) && parse_number(b, &of_b, &y) &&
-                                 x == y && fabs(x) < exact_max && (of_a == of_b || x == 0));
+    return strcmp(a, b) == 0 ||
+           (analysis_parse_number(a, &of_a, &x) && analysis_parse_number(b, &of_b, &y) && x == y &&
+            fabs(x) < exact_max && (of_a == of_b || x == 0));
 }
 
 static const char *value_or_default(const analysis_cell *c, const char *name)
@@ -159,7 +141,7 @@ static bool selects(const analysis *a, const char *name, const char *value, cons
     dimension d;
     double number;
     bool does = is_same_value(value, wanted);
-    if (does && strcmp(value, wanted) != 0 && parse_number(value, &d, &number) &&
+    if (does && strcmp(value, wanted) != 0 && analysis_parse_number(value, &d, &number) &&
         d == DIMENSION_NUMBER) {
         for (guint i = 0; i < a->cells->len && does; i++) {
             does = g_strcmp0(value_or_default(a->cells->pdata[i], name), wanted) != 0;

@@ -7,18 +7,26 @@
 
 #include <string.h>
 
+/* The first parameter with a value that is no number. One that all cells have comes first. */
 static const char *compared_parameter(const analysis *a)
 {
+    const char *partial = NULL;
     for (guint i = 0; i < a->varied->len; i++) {
         const char *name = a->varied->pdata[i];
+        bool has_word = false, is_common = true;
         for (guint k = 0; k < a->cells->len; k++) {
             const char *value = analysis_parameter(a->cells->pdata[k], name);
-            if (value && g_ascii_isalpha(value[0])) {
-                return name;
-            }
+            dimension unit;
+            double number;
+            has_word |= value && *value && !analysis_parse_number(value, &unit, &number);
+            is_common &= value != NULL;
         }
+        if (has_word && is_common) {
+            return name;
+        }
+        partial = partial == NULL && has_word ? name : partial;
     }
-    return NULL;
+    return partial;
 }
 
 static bool is_wanted(const analysis_metric *m, const char *const *names)

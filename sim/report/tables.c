@@ -628,6 +628,17 @@ void report_explain_missing(const analysis *a, const GPtrArray *compared, GStrin
     }
 }
 
+/* A rate has no value if all work was done at one instant. */
+static bool has_taken_no_time(const analysis_metric *m, guint cell)
+{
+    const GArray *runs = m->cells[cell].runs;
+    bool has_work = false;
+    for (guint i = 0; runs && i < runs->len; i++) {
+        has_work |= g_array_index(runs, observation, i).numerator > 0;
+    }
+    return has_work && g_str_equal(m->kind->unit, "per_second");
+}
+
 /* `cell`: its index, or G_MAXUINT if there is none. `unchecked`: of analysis_unchecked() for a best
  * value, NULL for the others. `remark`: of analysis_other_faults(). */
 static void add_compared_value(text_table *t, const analysis *a, const analysis_metric *m,
@@ -635,7 +646,8 @@ static void add_compared_value(text_table *t, const analysis *a, const analysis_
                                const char *remark, number_unit unit)
 {
     if (cell == G_MAXUINT || !analysis_has_values(&m->cells[cell])) {
-        text_table_add(t, "-");
+        const bool is_instant = cell != G_MAXUINT && has_taken_no_time(m, cell);
+        text_table_add(t, is_instant ? "took no time: not compared" : "-");
         return;
     }
     char *value = mean_text(a, m, cell, mean, unit);

@@ -415,7 +415,7 @@ static bool is_stable(const warm_up_result *result)
     return result->cut < result->length && !result->changes;
 }
 
-void warm_up_find(const warm_up *w, warm_up_result *result)
+static void find_in_all(const warm_up *w, warm_up_result *result)
 {
     *result = (warm_up_result){.runs = w->runs->len,
                                .unexpected = w->unexpected,
@@ -442,4 +442,34 @@ void warm_up_find(const warm_up *w, warm_up_result *result)
             *result = in_time;
         }
     }
+}
+
+bool warm_up_has_requests(const warm_up *w, bool of_lock)
+{
+    bool has = false;
+    for (guint i = 0; i < w->runs->len; i++) {
+        const GArray *requests = w->runs->pdata[i];
+        for (guint k = 0; k < requests->len && !has; k++) {
+            has = request_at(requests, k)->is_of_lock == of_lock;
+        }
+    }
+    return has;
+}
+
+void warm_up_find(const warm_up *w, bool of_lock, warm_up_result *result)
+{
+    warm_up part = *w;
+    part.runs = g_ptr_array_new_with_free_func(free_run);
+    for (guint i = 0; i < w->runs->len; i++) {
+        const GArray *all = w->runs->pdata[i];
+        GArray *requests = g_array_new(FALSE, FALSE, sizeof(timed_request));
+        for (guint k = 0; k < all->len; k++) {
+            if (request_at(all, k)->is_of_lock == of_lock) {
+                g_array_append_vals(requests, request_at(all, k), 1);
+            }
+        }
+        g_ptr_array_add(part.runs, requests);
+    }
+    find_in_all(&part, result);
+    g_ptr_array_free(part.runs, TRUE);
 }

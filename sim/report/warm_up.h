@@ -50,6 +50,8 @@ typedef struct warm_up_result {
     uint64_t unexpected_seed; /* of the first of them */
 } warm_up_result;
 
-void warm_up_find(const warm_up *w, warm_up_result *result);
+/* The requests to a lock and those to a memory or another service are judged separately. */
+bool warm_up_has_requests(const warm_up *w, bool of_lock);
+void warm_up_find(const warm_up *w, bool of_lock, warm_up_result *result);
 
 #endif
