@@ -192,11 +192,13 @@ static bool measure(task *t, catalogue *modules, const char *name)
         g_ptr_array_add(t->all, c);
         return print(t, c) || arguments_value(t->arguments, "out"); /* the figure needs them */
     }
+    if (error) { /* an interrupt can have one, too */
+        complain("%s", error->message);
+    }
     cli_raise_again();
-    complain("%s", error->message);
     bool unreadable = g_error_matches(error, PLUGIN_ERROR, PLUGIN_ERROR_UNREADABLE);
     t->status = unreadable ? EXIT_FILE : EXIT_USAGE;
-    g_error_free(error);
+    g_clear_error(&error);
     return false;
 }
 

@@ -170,7 +170,11 @@ static int shrink_loaded(const shrink_options *o)
                  "dasim run does not report it as a failure",
                  r.expected);
     }
-    const char *const warnings[] = {r.change, r.doubt, r.further};
+    static const char roles[] =
+        "some nodes have stayed, because clients or faults would move to other IDs, and the "
+        "algorithm can give these another role; if all nodes are alike, use the lowest IDs for "
+        "clients and faults";
+    const char *const warnings[] = {r.change, r.doubt, r.further, r.keeps_roles ? roles : NULL};
     for (size_t i = 0; i < G_N_ELEMENTS(warnings) && status == EXIT_AS_EXPECTED; i++) {
         if (warnings[i]) {
             complain("%s", warnings[i]);

@@ -3,7 +3,14 @@
 
 #include "run/crashes.h"
 
-enum { EVENTS_MIN = 1000000, PENDING_MAX = 4000000, PENDING_BYTES_MAX = 256 << 20 };
+enum { PENDING_MAX = 4000000, PENDING_BYTES_MAX = 256 << 20 };
+
+/* Far more than the few operations of such an experiment need, but a livelock soon reaches it. */
+static uint64_t events_max(uint64_t nodes)
+{
+    enum { EVENTS_MIN = 1000000, EVENTS_PER_PAIR = 10000 };
+    return EVENTS_MIN + EVENTS_PER_PAIR * nodes * nodes;
+}
 
 world *cost_world_new(const dasim_algorithm *a, const int64_t *params, uint32_t nodes,
                       uint32_t resources, uint64_t seed, const volatile sig_atomic_t *interrupted,
@@ -52,7 +59,7 @@ const char *cost_world_run(world *w, int64_t until, bool *has_drawn)
     checker_observe(c, w);
     world_limit_pending(w, PENDING_MAX, PENDING_BYTES_MAX);
     world_start(w);
-    world_status status = world_run(w, until, EVENTS_MIN + cost_events_for(world_nodes(w)));
+    world_status status = world_run(w, until, events_max(world_nodes(w)));
     const char *error = NULL;
     if (world_failure(w)) {
         error = failure_text(world_failure(w));

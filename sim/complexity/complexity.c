@@ -294,6 +294,10 @@ static progress measure_point(const experiment *e, const cost_method *m, cost_ro
         char *error = NULL;
         bool fine = measure_round(e, m, n, runs, round, &s, &error);
         if (e->interrupted && *e->interrupted) {
+            /* After a colon, the run says why it was slow. */
+            row->error = error && strstr(error, "before its end: ")
+                             ? g_strdup_printf("n = %u: %s", n, error)
+                             : NULL;
             g_free(error);
             return INTERRUPTED;
         }
@@ -373,7 +377,7 @@ static progress measure_row(const experiment *e, const cost_method *m, cost_row 
     row->has_late_timers = e->traffic->has_late_timers && !row->is_time && row->points->len > 0;
     formula_free(f);
     explain_low_costs(e, row);
-    if (row->points->len == 0 && row->error == NULL) {
+    if (row->points->len == 0 && row->error == NULL && state != INTERRUPTED) {
         row->error = g_strdup("the formula does not apply to these numbers of nodes");
     }
     return state;
@@ -439,6 +443,9 @@ complexity *complexity_measure(catalogue *modules, const char *name, const uint3
             g_ptr_array_add(c->rows, row);
             bool is_known = row->error == NULL;
             state = is_known ? measure_row(&e, m, row, nodes, count, &cause) : CONTINUE;
+            if (state == INTERRUPTED && row->error) {
+                g_set_error_literal(&cause, SCENARIO_ERROR, SCENARIO_ERROR_BAD, row->error);
+            }
             c->holds &= row->holds;
             c->has_points |= row->points->len > 0;
             c->has_unknown_metric |= !is_known;

@@ -64,8 +64,8 @@ extern const uint32_t complexity_nodes[];
 extern const size_t complexity_nodes_count;
 
 /* Measures an algorithm. `nodes`: `count` numbers of nodes, ascending, 2 or more. Returns NULL and
- * an error if the module cannot be loaded or a formula is invalid; NULL without an error soon after
- * *interrupted was set. */
+ * an error if the module cannot be loaded or a formula is invalid. It returns NULL soon after
+ * *interrupted was set, with an error only if the run knows why it was slow. */
 complexity *complexity_measure(catalogue *modules, const char *name, const uint32_t *nodes,
                                size_t count, const volatile sig_atomic_t *interrupted,
                                GError **error);

@@ -96,9 +96,6 @@ char *cost_component(const experiment *e, const char *params);
 char *cost_scenario(const experiment *e, uint32_t n, const char *params, const char *rest);
 /* The first verdict (run_verdict) that is not as expected, for g_free(); NULL: there is none. */
 char *cost_unexpected_verdict(const GArray *verdicts);
-/* The part of the limit of events that grows with the nodes. It is far more than an experiment
- * needs, but ends a livelock or a tiny timer. */
-uint64_t cost_events_for(uint64_t nodes);
 
 /* For experiments without a scenario: a world with only this algorithm, and links with the delay T.
  * Returns NULL and a static text if that is not possible. `interrupted` may be NULL. */

@@ -121,16 +121,9 @@ static void watch_traffic(void *self, const world *w, const record *r)
     s->traffic->lacks_centre |= s->candidates[0] == NOBODY && s->candidates[1] == NOBODY;
 }
 
-uint64_t cost_events_for(uint64_t nodes)
-{
-    enum { EVENTS_PER_PAIR = 10000 };
-    return EVENTS_PER_PAIR * nodes * nodes;
-}
-
 bool measured_run_start(const experiment *e, const char *text, uint64_t seed, const observer *watch,
                         measured_run *run, char **error)
 {
-    enum { EVENTS_MIN = 20000000 }; /* enough to notice that time does not advance */
     GError *cause = NULL;
     centre_search search = {.traffic = e->traffic};
     run_observer observers[2] = {{.self = &search, .on_record = watch_traffic}};
@@ -146,7 +139,6 @@ bool measured_run_start(const experiment *e, const char *text, uint64_t seed, co
         run->ring = cost_ring(e, run->scenario->world.nodes);
         run->scenario->world.network.shape.ring = run->ring;
     }
-    options.events = run->scenario ? EVENTS_MIN + cost_events_for(run->scenario->world.nodes) : 0;
     run->result = run->scenario ? run_scenario(run->scenario, seed, &options, &cause) : NULL;
     *error = run->result ? problem_of(run->result) : g_strdup(cause->message);
     g_clear_error(&cause);

@@ -14,7 +14,8 @@ struct fault_model {
     uint32_t down, most_down; /* nodes that have crashed, and not restarted yet */
     uint32_t restarted;       /* the node of the last restart; NOBODY: none yet */
     int64_t restarted_at;
-    int64_t shortest_gap; /* ns from a restart to the crash of another node; 0 if they overlap */
+    int64_t shortest_gap;    /* ns from a restart to the crash of another node; 0 if they overlap */
+    uint32_t fewest_refused; /* nodes of a failing run with a new role */
     uint32_t nodes;
     node_role roles[];
 };
@@ -46,6 +47,7 @@ fault_model *fault_model_new(const scenario *s)
     fault_model *m = g_malloc0(sizeof *m + s->world.nodes * sizeof *m->roles);
     m->nodes = s->world.nodes;
     m->restarted = NOBODY;
+    m->fewest_refused = UINT32_MAX;
     m->shortest_gap = INT64_MAX;
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         m->is_of_user |= s->stack[i].is_of_user;
@@ -94,14 +96,31 @@ run_observer fault_model_observer(fault_model *m)
     return (run_observer){.self = m, .on_record = on_record};
 }
 
-/* An algorithm in Lua treats all nodes alike if it only answers or broadcasts, and compares no IDs.
- * The code of other algorithms is unknown. */
+/* Code treats all nodes alike if it only answers or broadcasts, and only stores the ID of its node
+ * or compares it with that of a sender. Any other use can be a role, as in is_server(me.id). */
+static bool can_name_node(const char *code)
+{
+    static const char harmless[] = "--[^\\n]*"                    /* a comment */
+                                   "|\\bm\\.id\\b"                /* a field of a message */
+                                   "|\\bme\\.\\w+\\[me\\.id\\]"   /* an index of the state */
+                                   "|\\w\\s*=\\s*me\\.id\\s*[,}]" /* the value of a field */
+                                   "|me\\.id\\s*[=~<>]=?\\s*m\\.from\\b"
+                                   "|\\bm\\.from\\s*[=~<>]=?\\s*me\\.id"
+                                   "|:send\\s*\\(\\s*(\\w+\\.from|all\\(\\))\\s*,";
+    GRegex *regex = g_regex_new(harmless, G_REGEX_RAW, 0, NULL);
+    char *rest = g_regex_replace_literal(regex, code, -1, 0, " ", 0, NULL);
+    const bool can = rest == NULL || g_regex_match_simple("\\.id\\b|:send\\b|\\.from\\s*[=~<>]",
+                                                          rest, G_REGEX_RAW, 0);
+    g_free(rest);
+    g_regex_unref(regex);
+    return can;
+}
+
+/* The code of algorithms that are not in Lua is unknown. */
 static bool can_have_roles(const scenario *s)
 {
-    static const char names_node[] = ":send\\s*\\((?!\\s*(\\w+\\.from|all\\(\\))\\s*,)|"
-                                     "\\.id\\s*[=~<>]|[=<>]=?\\s*\\w+\\.id\\s*(then|and|or)\\b";
     char *text = scenario_text(s);
-    const bool names = g_regex_match_simple(names_node, text, G_REGEX_RAW, 0);
+    const bool names = can_name_node(text);
     bool can = false;
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         can |= s->stack[i].is_of_user && (names || !(scenario_components_in_lua(s) >> i & 1));
@@ -124,13 +143,26 @@ static bool has_closer_crashes(const fault_model *m, const fault_model *first)
            (first->shortest_gap < INT64_MAX && m->shortest_gap < first->shortest_gap / 2);
 }
 
-bool fault_model_exceeds(const fault_model *m, const fault_model *first)
+static bool has_new_role(const fault_model *m, fault_model *first)
 {
-    bool exceeds = first->is_of_user && has_closer_crashes(m, first);
+    bool has = false;
     for (uint32_t node = 0; node < MIN(m->nodes, first->nodes); node++) {
         const node_role now = m->roles[node], then = first->roles[node];
-        exceeds |= (first->can_have_roles && now.has_work > then.has_work) ||
-                   ((first->can_have_roles || then.is_named) && now.can_stop > then.can_stop);
+        has |= (first->can_have_roles && now.has_work > then.has_work) ||
+               ((first->can_have_roles || then.is_named) && now.can_stop > then.can_stop);
     }
-    return exceeds;
+    if (has && first->can_have_roles) {
+        first->fewest_refused = MIN(first->fewest_refused, m->nodes);
+    }
+    return has;
+}
+
+bool fault_model_exceeds(const fault_model *m, fault_model *first)
+{
+    return (first->is_of_user && has_closer_crashes(m, first)) || has_new_role(m, first);
+}
+
+bool fault_model_keeps_nodes(const fault_model *first, uint32_t nodes)
+{
+    return first->fewest_refused < nodes;
 }

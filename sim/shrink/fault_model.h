@@ -25,7 +25,9 @@ void fault_model_complete(fault_model *m, const run_result *result);
  * - a new crash or pause of a node that a parameter names, such as `coordinator`;
  * - with an algorithm of the user, more nodes that are down at once, or less than half of the time
  *   from a restart to the crash of another node. */
-bool fault_model_exceeds(const fault_model *m, const fault_model *first);
+bool fault_model_exceeds(const fault_model *m, fault_model *first);
+/* Was a run with fewer than so many nodes refused, because they can have fixed roles? */
+bool fault_model_keeps_nodes(const fault_model *first, uint32_t nodes);
 
 /* Has the node a client or a process, or does `faults` have a request for it? */
 bool node_has_work(const scenario *s, uint32_t node);

@@ -971,6 +971,7 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
         shrink_all(&s);
         result->after = size_of(&s);
         result->is_minimal = !is_over(&s);
+        result->keeps_roles = fault_model_keeps_nodes(s.trial.first_model, s.nodes);
         s.has_doubt = s.has_doubt && !is_known_to_work(&s);
         result->doubt = doubt_of(&s);
         result->unasked = s.expected == EXPECT_ANY ? s.trial.property : NULL;

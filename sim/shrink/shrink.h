@@ -54,6 +54,7 @@ typedef struct shrink_result {
     char *change;  /* a warning that `text` lacks all faults of the first failure; can be NULL; for
                    * g_free() */
     char *further; /* a warning that `text` violates a further property; as `change` */
+    bool keeps_roles; /* more nodes have stayed because they can have fixed roles */
     uint64_t runs;
     bool is_minimal; /* no fault, client, entry or node can be removed. False: runs_max or a signal
                       * ended the search */

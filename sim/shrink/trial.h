@@ -83,7 +83,7 @@ typedef struct trial {
     scenario_files *files;            /* private */
     GHashTable *holding;              /* private: interned names of what holds in the first run */
     losses *losses;                   /* private: of the last run */
-    fault_model *model, *first_model; /* private: of the last run, and of the first one */
+    fault_model *model, *first_model; /* of the last run (private), and of the first one */
     uint64_t limit;                   /* private: its maximum of events; 0: none */
     GHashTable *outcomes; /* private: seeds and drafts that have run, char * -> outcome */
 } trial;
