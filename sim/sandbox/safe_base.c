@@ -161,12 +161,15 @@ static void print_line(const char *where, const char *line)
         return;
     }
     printed += strlen(where) + strlen(line) + 3;
-    fprintf(stderr, "%s: %s\n", where, line);
+    GString *place = g_string_new(where); /* the name of the file can imitate a verdict */
+    mark_false_verdicts(place, 0);
+    fprintf(stderr, "%s: %s\n", place->str, line);
     if (printed > SANDBOX_PRINT_MAX) {
         fprintf(stderr,
                 "%s: print() has written %d KiB, which is the maximum; the rest is not shown\n",
-                where, SANDBOX_PRINT_MAX / 1024);
+                place->str, SANDBOX_PRINT_MAX / 1024);
     }
+    g_string_free(place, TRUE);
 }
 
 static int print(lua_State *lua)

@@ -122,6 +122,11 @@ static void on_fact(data_search *data, const fact *f)
                 "this function uses %s, through which it could change the variable %s, which an "
                 "algorithm reads; write `local %s`",
                 f->name, s->global, s->global);
+    } else if (fact_uses_all_globals(f) && script_of(L)->components->len > 0) {
+        fail_at(L, f->line, /* it can create a variable, or call any global function */
+                "this function uses %s, through which it could change what an algorithm reads; "
+                "use a table of your own",
+                f->name);
     } else if (s->watcher > 0 && (uses_field || f->kind == FACT_FINDS)) {
         comparison_check_in_watcher(data, s->watcher, f);
     } else if (s->watcher > 0 && f->kind == FACT_COMPARES_LENGTH) {

@@ -353,10 +353,15 @@ void append_gnuplot_text(GString *out, const char *text)
     g_string_free(tex, TRUE);
 }
 
+static gboolean begins_formula(const char *text)
+{
+    return *text && strchr("=+-@", *text);
+}
+
 void append_csv_field(GString *out, const char *text)
 {
     char *plain = visible_text(text);
-    const char *sign = *plain && strchr("=+-@", *plain) ? "'" : "";
+    const char *sign = begins_formula(plain) ? "'" : "";
     if (strpbrk(plain, "\",;") == NULL) {
         g_string_append_printf(out, "%s%s", sign, plain);
     } else {
@@ -364,6 +369,9 @@ void append_csv_field(GString *out, const char *text)
         for (const char *at = plain; *at; at++) {
             g_string_append(out, *at == '"' ? "\"" : "");
             g_string_append_c(out, *at);
+            if (*at == ';' && begins_formula(at + 1 + strspn(at + 1, "\""))) {
+                g_string_append_c(out, '\'');
+            }
         }
         g_string_append_c(out, '"');
     }

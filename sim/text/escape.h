@@ -61,7 +61,8 @@ void append_markdown_line(GString *out, const char *text);
 void append_markdown_code(GString *out, const char *text, gboolean in_table);
 
 /* A field of a CSV file (RFC 4180), in quotes if necessary. A spreadsheet would compute a field
- * that begins with one of = + - @, so such a field begins with an apostrophe. */
+ * that begins with one of = + - @, so such a field begins with an apostrophe. So does such a part
+ * after a semicolon, at which spreadsheets of many countries split the line. */
 void append_csv_field(GString *out, const char *text);
 
 /* An expression of gnuplot. If the text looks different in TeX, it is in_format('plain', 'TeX'), a

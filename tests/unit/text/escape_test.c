@@ -165,7 +165,7 @@ Test (escape, a_spreadsheet_computes_nothing) {
     CHECK({append_csv_field, "=1+1", "'=1+1"}, {append_csv_field, "@a,\"b\"", "\"'@a,\"\"b\"\"\""},
           {append_csv_field, "a=1", "a=1"}, {append_csv_field, "-1", "'-1"},
           {append_csv_field, "\t=1", "\\t=1"}, {append_csv_field, "", ""},
-          {append_csv_field, "a;=1+1", "\"a;=1+1\""}); /* some spreadsheets split at ; */
+          {append_csv_field, "a;=1+1", "\"a;'=1+1\""}); /* some spreadsheets split at ; */
 }
 
 Test (escape, gnuplot_and_tex_read_text) {
