@@ -12,7 +12,7 @@
 #include <string.h>
 
 static char content_key, protection_key; /* their addresses are keys of metatables */
-static char classes_key; /* in the registry: a list of each class and the name of a metamethod */
+static char classes_key; /* in the registry: each class, the name of a metamethod, and its value */
 
 bool sandbox_open_constant(lua_State *lua, int index)
 {
@@ -61,7 +61,7 @@ static bool is_metamethod(lua_State *lua, int key)
     return strncmp(name, "__", 2) == 0 && g_strv_contains(events, name + 2);
 }
 
-/* The name of the metamethod is at index `name`. */
+/* The name of the metamethod is at index `name`. Its present value is the right one. */
 static void remember_metamethod(lua_State *lua, int table, int name)
 {
     luaL_checkstack(lua, 4, "classes");
@@ -76,19 +76,10 @@ static void remember_metamethod(lua_State *lua, int table, int name)
     lua_rawseti(lua, -2, count + 1);
     lua_pushvalue(lua, name);
     lua_rawseti(lua, -2, count + 2);
+    lua_pushvalue(lua, name);
+    lua_rawget(lua, table);
+    lua_rawseti(lua, -2, count + 3);
     lua_pop(lua, 1);
-}
-
-/* `self.__index = self` is usual in a constructor, and carries no information. */
-static int assign(lua_State *lua)
-{
-    if (is_metamethod(lua, 2) && strcmp(lua_tostring(lua, 2), "__index") == 0 &&
-        lua_rawequal(lua, 1, 3)) {
-        remember_metamethod(lua, 1, 2);
-        lua_rawset(lua, 1);
-        return 0;
-    }
-    return safe_call_wrapped(lua);
 }
 
 static int return_result(lua_State *lua, int status, lua_KContext context)
@@ -187,21 +178,51 @@ const char *sandbox_changed_metamethod(lua_State *lua)
     const char *changed = NULL;
     lua_rawgetp(lua, LUA_REGISTRYINDEX, &classes_key);
     lua_Integer count = (lua_Integer)lua_rawlen(lua, list);
-    for (lua_Integer i = 1; i < count && changed == NULL; i += 2) {
+    for (lua_Integer i = 1; i < count && changed == NULL; i += 3) {
         sandbox_charge(lua, 8);
         lua_rawgeti(lua, list, i);
         lua_rawgeti(lua, list, i + 1);
+        lua_rawgeti(lua, list, i + 2);
         lua_pushvalue(lua, name);
         lua_rawget(lua, table);
-        bool is_self = lua_rawequal(lua, value, table); /* see assign() */
-        sandbox_open_constant(lua, table);
-        lua_pushvalue(lua, name);
-        lua_rawget(lua, table);
-        changed = is_self || lua_rawequal(lua, value, -1) ? NULL : lua_tostring(lua, name);
+        const bool is_same =
+            lua_rawequal(lua, value, -1) && lua_isinteger(lua, value) == lua_isinteger(lua, -1);
+        changed = is_same ? NULL : lua_tostring(lua, name);
         lua_settop(lua, list);
     }
     lua_pop(lua, 1);
     return changed;
+}
+
+/* Is the table of one of these kinds, and has it no __index yet? */
+static bool can_become_class(lua_State *lua, int table, class_kinds kinds)
+{
+    const int top = lua_gettop(lua);
+    bool can = kinds == CLASSES_AND_OBJECTS && lua_getmetatable(lua, table);
+    for (lua_pushnil(lua); !can && lua_next(lua, table); lua_pop(lua, 1)) {
+        can = lua_isfunction(lua, -1);
+    }
+    lua_pushliteral(lua, "__index");
+    can &= lua_rawget(lua, table) == LUA_TNIL;
+    lua_settop(lua, top);
+    return can;
+}
+
+void sandbox_make_constant_class(lua_State *lua, lua_CFunction refuse, class_kinds kinds)
+{
+    const int table = lua_gettop(lua);
+    const bool gets_index = lua_istable(lua, table) && !sandbox_is_protected(lua, table) &&
+                            kinds != CLASSES_NONE && can_become_class(lua, table, kinds);
+    lua_pushvalue(lua, table);
+    sandbox_make_constant(lua, refuse);
+    if (gets_index) { /* not in the content, so pairs() does not show it */
+        lua_pushliteral(lua, "__index");
+        lua_pushvalue(lua, -1);
+        lua_pushvalue(lua, table);
+        lua_rawset(lua, table);
+        remember_metamethod(lua, table, table + 1);
+    }
+    lua_settop(lua, table - 1);
 }
 
 void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
@@ -237,7 +258,6 @@ void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
     push_reader(lua, content);
     lua_setfield(lua, meta, "__index");
     lua_pushcfunction(lua, refuse);
-    lua_pushcclosure(lua, assign, 1);
     lua_setfield(lua, meta, "__newindex");
     lua_settop(lua, meta);
     lua_setmetatable(lua, table);

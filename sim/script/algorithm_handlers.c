@@ -76,14 +76,8 @@ static int run_functions(lua_State *L)
             is_boolean ? "true" : "a value that counts as true, as even 0 does,", AGAIN_MAX);
 }
 
-static int run_and_check(lua_State *L)
+static void check_metamethods(lua_State *L, const call *what)
 {
-    const call *what = lua_touserdata(L, 1);
-    what->component->neighbours_line = 0;
-    run_functions(L);
-    if (what->component->neighbours_line > 0) {
-        me_check_neighbours(L, what->component);
-    }
     const char *changed = sandbox_changed_metamethod(L);
     if (changed) {
         fail_at(L, what->component->declaration->line,
@@ -91,6 +85,18 @@ static int run_and_check(lua_State *L)
                 "share it. Declare a field in state = { ... }, and use me.field",
                 changed);
     }
+}
+
+static int run_and_check(lua_State *L)
+{
+    const call *what = lua_touserdata(L, 1);
+    what->component->neighbours_line = 0;
+    check_metamethods(L, what); /* the handler could undo the change of another function */
+    run_functions(L);
+    if (what->component->neighbours_line > 0) {
+        me_check_neighbours(L, what->component);
+    }
+    check_metamethods(L, what);
     return 0;
 }
 

@@ -240,7 +240,7 @@ bool scenario_reaches(scenario *of, const world *w, const scenario_case *which)
     script *s = of->script;
     script_case *c = (script_case *)(uintptr_t)which;
     notice_changes(s);
-    if (case_sees_the_same(c, w)) {
+    if (!s->properties_remember && case_sees_the_same(c, w)) {
         return c->was_true;
     }
     case_begin_call(s, c);

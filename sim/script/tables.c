@@ -250,6 +250,7 @@ reader reader_of_argument(lua_State *L, int index, const char *function, const c
         fail_value(L, index, &p, "", "a table: %s { ... }", function);
     }
     luaL_checkstack(L, 20, "too many values");
+    sandbox_open_constant(L, index);
     reader r = {L, lua_absindex(L, index), p.line, SOURCE_NOWHERE, function};
     if (!script_of(L)->loaded) { /* during the run, the line of the call is enough */
         r.inside = source_table(&script_of(L)->text, p.line, function);
@@ -279,6 +280,7 @@ reader reader_of_value(lua_State *L, int index, const location *p, const char *c
         fail_value(L, index, p, "", "a table { ... }");
     }
     luaL_checkstack(L, 20, "too many values");
+    sandbox_open_constant(L, index);
     reader r = reader_of_any_keys(L, index, p, name);
     check_keys(&r, keys, lists);
     return r;

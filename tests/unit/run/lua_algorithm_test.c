@@ -437,3 +437,44 @@ Test (lua_algorithm, a_field_outside_of_an_argument_cannot_be_written) {
     cr_expect_not_null(strstr(words, "STORE has no field \"line\""), "%s", words);
     outcome_clear(&o);
 }
+
+/* The whole text of a scenario whose algorithm has these keys. */
+#define WITH_KEYS(head, keys, more)                                                                \
+    head "\nreturn scenario { nodes = 2, duration = '1s', " more                                   \
+         "\nrun = algorithm { name = 'a', " keys " } {} }"
+
+Test (lua_algorithm, the_first_call_of_a_constructor_tells_other_nodes_nothing) {
+    char *said = notes_of(WITH_KEYS("local C = {} function C:new() self.__index = self end",
+                                    "on_boot = function(me) me:note(tostring(C.__index == C)) "
+                                    "C:new() end",
+                                    ""),
+                          0, false);
+    cr_expect_str_eq(said, "true;true;");
+    g_free(said);
+}
+
+Test (lua_algorithm, a_constant_table_can_be_the_options_of_a_function) {
+    char *said = notes_of(WITH_KEYS("local LIMITS = { min = '5ms', max = '5ms' }",
+                                    "on_boot = function(me) me:arm('t', exponential('1s', LIMITS)) "
+                                    "end, on_timer = { t = function(me) "
+                                    "me:note(tostring(me:clock() == 5 * ms)) end }",
+                                    ""),
+                          0, false);
+    cr_expect_str_eq(said, "true;true;");
+    g_free(said);
+}
+
+Test (lua_algorithm, an_invariant_sees_what_another_one_remembers) {
+    outcome o = perform(
+        WITH_KEYS("local seen = {}\n"
+                  "property('keeps', 'x', function(run) if run.nodes[1].on then seen[1] = true end "
+                  "end, { at = 'any' })\n"
+                  "property('reads', 'x', function() if seen[1] then return 'seen' end end, "
+                  "{ at = 'any' })",
+                  "requests = { GO = {} }, state = { on = false }, "
+                  "on_request = { GO = function(me) me.on = not me.on end }",
+                  "faults = { at('1ms', request(1, 'GO')), at('2ms', request(1, 'GO')) },"),
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "reads")->finding.verdict, VERDICT_VIOLATED);
+    outcome_clear(&o);
+}
