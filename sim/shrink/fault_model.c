@@ -11,6 +11,7 @@ typedef struct node_role {
 struct fault_model {
     bool is_of_user;
     bool can_have_roles;      /* known only after fault_model_complete() */
+    bool counts_majority;     /* the same: the file seems to do so */
     uint32_t down, most_down; /* nodes that have crashed, and not restarted yet */
     uint32_t restarted;       /* the node of the last restart; NOBODY: none yet */
     int64_t restarted_at;
@@ -117,29 +118,37 @@ static bool can_name_node(const char *code)
 }
 
 /* The code of algorithms that are not in Lua is unknown. */
-static bool can_have_roles(const scenario *s)
+static bool can_have_roles(const scenario *s, const char *text)
 {
-    char *text = scenario_text(s);
     const bool names = can_name_node(text);
     bool can = false;
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         can |= s->stack[i].is_of_user && (names || !(scenario_components_in_lua(s) >> i & 1));
     }
-    g_free(text);
     return can;
 }
 
 void fault_model_complete(fault_model *m, const run_result *result)
 {
-    m->can_have_roles = can_have_roles(result->session->scenario);
+    char *text = scenario_text(result->session->scenario);
+    m->can_have_roles = can_have_roles(result->session->scenario, text);
+    m->counts_majority = g_regex_match_simple("majority|quorum|nodes\\s*//?\\s*2\\b", text,
+                                              G_REGEX_RAW | G_REGEX_CASELESS, 0);
+    g_free(text);
     for (uint32_t node = 0; node < m->nodes; node++) {
         m->roles[node].can_stop |= faults_can_stop_node(result->session->faults, node);
     }
 }
 
+static bool keeps_majority(const fault_model *m)
+{
+    return m->nodes - m->most_down > m->nodes / 2;
+}
+
 static bool has_closer_crashes(const fault_model *m, const fault_model *first)
 {
     return m->most_down > first->most_down ||
+           (first->counts_majority && keeps_majority(first) && !keeps_majority(m)) ||
            (first->shortest_gap < INT64_MAX && m->shortest_gap < first->shortest_gap / 2);
 }
 

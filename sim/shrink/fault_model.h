@@ -23,8 +23,8 @@ void fault_model_complete(fault_model *m, const run_result *result);
 /* True if `m` has one of these, compared with `first`:
  * - a client, a crash or a pause on another node, if the nodes can have fixed roles;
  * - a new crash or pause of a node that a parameter names, such as `coordinator`;
- * - with an algorithm of the user, more nodes that are down at once, or less than half of the time
- *   from a restart to the crash of another node. */
+ * - with an algorithm of the user, more nodes that are down at once, no majority that stays up,
+ *   or less than half of the time from a restart to the crash of another node. */
 bool fault_model_exceeds(const fault_model *m, fault_model *first);
 /* Was a run with fewer than so many nodes refused, because they can have fixed roles? */
 bool fault_model_keeps_nodes(const fault_model *first, uint32_t nodes);

@@ -570,54 +570,72 @@ static scenario *load_candidate(search *s, const candidate *c)
     return of;
 }
 
-/* A repaired algorithm sends other messages, which could overtake each other without `fifo`. */
+static bool has_own_algorithm(search *s)
+{
+    scenario *of = load_candidate(s, &s->best);
+    bool has = false;
+    for (uint32_t i = 0; of && i < of->world.stack_size; i++) {
+        has |= of->stack[i].is_of_user;
+    }
+    g_clear_pointer(&of, scenario_free);
+    return has;
+}
+
+/* A repaired algorithm sends other messages, which could overtake each other without `fifo`. One of
+ * the user need not declare that it assumes this. */
 static bool needs_fifo(search *s)
 {
     scenario *of = load_candidate(s, &s->best);
     bool needs = false;
     for (uint32_t i = 0; of && of->world.network.usual.fifo && i < of->world.stack_size; i++) {
-        needs |= (component_assumes(&of->world.stack[i]) & DASIM_FIFO) != 0;
+        needs |= of->stack[i].is_of_user || (component_assumes(&of->world.stack[i]) & DASIM_FIFO);
     }
     g_clear_pointer(&of, scenario_free);
     return needs;
 }
 
-int64_t search_latency_max(search *s, const candidate *c)
+/* `draw`: 0 for the shortest latency, UINT64_MAX for the longest. */
+static int64_t latency_at(search *s, const candidate *c, uint64_t draw)
 {
     scenario *of = load_candidate(s, c);
-    int64_t max = 0;
+    int64_t latency = 0;
     if (of) {
         const link_quality *usual = &of->world.network.usual;
-        max = duration_after(distribution_sample(&usual->delay, UINT64_MAX),
-                             distribution_sample(&usual->base, UINT64_MAX));
+        latency = duration_after(distribution_sample(&usual->delay, draw),
+                                 distribution_sample(&usual->base, draw));
         scenario_free(of);
     }
-    return max;
+    return latency;
+}
+
+int64_t search_latency_max(search *s, const candidate *c)
+{
+    return latency_at(s, c, UINT64_MAX);
 }
 
 /* With the default latency, the links must not be slower than they can be now: a timeout that
- * repairs the scenario would not repair the result. */
+ * repairs the scenario would not repair the result. An algorithm of the user can also rely on the
+ * shortest latency, as the synchronisation of clocks does. */
 static bool can_lose_links(search *s)
 {
     candidate plain = candidate_copy(&s->best);
     search_set(&plain, "links", NULL);
     bool can = !computes_fifo(s->best.text) && !needs_fifo(s) &&
-               search_latency_max(s, &plain) <= search_latency_max(s, &s->best);
+               search_latency_max(s, &plain) <= search_latency_max(s, &s->best) &&
+               (!has_own_algorithm(s) || latency_at(s, &plain, 0) >= latency_at(s, &s->best, 0));
     candidate_clear(&plain);
     return can;
 }
 
-/* An algorithm of the user can be written for its topology, and fail on another one even if it is
- * right. */
-static bool can_lose_topology(search *s)
+static bool can_lose_key(search *s, const char *key)
 {
-    scenario *of = load_candidate(s, &s->best);
-    bool can = true;
-    for (uint32_t i = 0; of && i < of->world.stack_size; i++) {
-        can &= !of->stack[i].is_of_user;
+    if (g_str_equal(key, "links")) {
+        return can_lose_links(s);
     }
-    g_clear_pointer(&of, scenario_free);
-    return can;
+    /* An algorithm of the user can be written for its topology; its repair can need time. */
+    const bool can_matter =
+        g_str_equal(key, "topology") || (g_str_equal(key, "settle") && !s->trial.is_safety);
+    return !can_matter || !has_own_algorithm(s);
 }
 
 /* Removes those of the keys that the failure does not need. */
@@ -625,8 +643,7 @@ static void remove_keys(search *s, const char *const *keys)
 {
     for (; *keys; keys++) {
         char *value = draft_value(s->best.text, *keys);
-        if (value && (!g_str_equal(*keys, "links") || can_lose_links(s)) &&
-            (!g_str_equal(*keys, "topology") || can_lose_topology(s))) {
+        if (value && can_lose_key(s, *keys)) {
             try_value(s, *keys, NULL);
         }
         g_free(value);
