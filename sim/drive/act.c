@@ -427,12 +427,25 @@ static void replace_by_node(target *t, uint32_t node)
     }
 }
 
+/* Is the node of this target known only when the action happens? */
+static bool is_chosen(const target *t)
+{
+    return t->kind != TARGET_NODE && t->kind != TARGET_ANY;
+}
+
 /* Replaces the targets in `a` by the nodes that they were. */
 static void act_on_targets(faults *f, world *w, action *a, const occasion *event, fault_progress *p,
                            uint64_t who)
 {
     bool links = action_is_on_links(a);
     uint32_t first, second = NOBODY;
+    const bool second_is_last = links && a->whom.kind != TARGET_ANY && !is_chosen(&a->who) &&
+                                (a->who.kind == TARGET_ANY || is_chosen(&a->whom));
+    /* A random first end must have a link to the second one, so that must be known before. */
+    if (links && a->who.kind == TARGET_RANDOM && a->whom.kind != TARGET_RANDOM &&
+        fault_find_target(f, w, a, &a->whom, event, NOBODY, p, who, &second)) {
+        replace_by_node(&a->whom, second);
+    }
     if (!fault_find_target(f, w, a, &a->who, event, NOBODY, p, who, &first)) {
         p->requests += a->kind == ACTION_REQUEST;
         fault_had_effect(p, EFFECT_NO_TARGET);
@@ -464,9 +477,10 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
         act_on_nodes(f, w, a, first, p);
     }
     bool happens_later = a->in_broadcast || a->kind == ACTION_REQUEST;
-    if (first != NOBODY && (!needs_state(a->kind) || world_records(w) + state->done > changes ||
-                            (happens_later && world_is_up(w, first)))) {
-        state->last = first + 1;
+    const uint32_t last = second_is_last ? second : first;
+    if (last != NOBODY && (!needs_state(a->kind) || world_records(w) + state->done > changes ||
+                           (happens_later && world_is_up(w, last)))) {
+        state->last = last + 1;
     }
 }
 

@@ -47,6 +47,8 @@ static void append_missing_target(GString *text, const missed_fault *missed, con
         }
         append_visible(text, wanted->role);
         append_role_index(text, wanted, world_config_of(w));
+    } else if (wanted->among && missed->action->who.among && missed->action->whom.among) {
+        g_string_append(text, ": no two of its nodes were up and had a link between them");
     } else {
         g_string_append_printf(text, ": it found no node for %s", names[wanted->kind]);
     }
