@@ -12,7 +12,8 @@
 #include <string.h>
 
 static char content_key, protection_key; /* their addresses are keys of metatables */
-static char classes_key; /* in the registry: each class, the name of a metamethod, and its value */
+static char classes_key; /* in the registry: a list of each class and the name of a metamethod */
+static char constructed_key; /* the same: the classes that a constructor has given their __index */
 
 bool sandbox_open_constant(lua_State *lua, int index)
 {
@@ -61,25 +62,67 @@ static bool is_metamethod(lua_State *lua, int key)
     return strncmp(name, "__", 2) == 0 && g_strv_contains(events, name + 2);
 }
 
-/* The name of the metamethod is at index `name`. Its present value is the right one. */
-static void remember_metamethod(lua_State *lua, int table, int name)
+/* Appends the value at the absolute `index` to a list in the registry. */
+static void append_to(lua_State *lua, const char *key, int index)
 {
     luaL_checkstack(lua, 4, "classes");
-    if (lua_rawgetp(lua, LUA_REGISTRYINDEX, &classes_key) == LUA_TNIL) {
+    if (lua_rawgetp(lua, LUA_REGISTRYINDEX, key) == LUA_TNIL) {
         lua_pop(lua, 1);
         lua_newtable(lua);
         lua_pushvalue(lua, -1);
-        lua_rawsetp(lua, LUA_REGISTRYINDEX, &classes_key);
+        lua_rawsetp(lua, LUA_REGISTRYINDEX, key);
     }
-    lua_Integer count = (lua_Integer)lua_rawlen(lua, -1);
-    lua_pushvalue(lua, table);
-    lua_rawseti(lua, -2, count + 1);
-    lua_pushvalue(lua, name);
-    lua_rawseti(lua, -2, count + 2);
-    lua_pushvalue(lua, name);
-    lua_rawget(lua, table);
-    lua_rawseti(lua, -2, count + 3);
+    lua_pushvalue(lua, index);
+    lua_rawseti(lua, -2, (lua_Integer)lua_rawlen(lua, -2) + 1);
     lua_pop(lua, 1);
+}
+
+/* `self.__index = self` is usual in a constructor. See sandbox_hide_constructed(). */
+static int assign(lua_State *lua)
+{
+    if (is_metamethod(lua, 2) && strcmp(lua_tostring(lua, 2), "__index") == 0 &&
+        lua_rawequal(lua, 1, 3)) {
+        append_to(lua, &constructed_key, 1);
+        lua_rawset(lua, 1);
+        return 0;
+    }
+    return safe_call_wrapped(lua);
+}
+
+/* The first `kept` classes get their __index. All others lose it, and leave the list if `forgets`.
+ * Returns the former length of the list. */
+static size_t set_constructed(lua_State *lua, size_t kept, bool forgets)
+{
+    luaL_checkstack(lua, 4, "classes");
+    lua_rawgetp(lua, LUA_REGISTRYINDEX, &constructed_key);
+    const size_t count = lua_rawlen(lua, -1);
+    for (size_t i = count; i > 0; i--) { /* a class can also be there again, after `kept` */
+        sandbox_charge(lua, 4);
+        lua_rawgeti(lua, -1, (lua_Integer)i);
+        lua_pushliteral(lua, "__index");
+        if (i <= kept)
+            lua_pushvalue(lua, -2);
+        else
+            lua_pushnil(lua);
+        lua_rawset(lua, -3);
+        lua_pop(lua, 1);
+        if (forgets && i > kept) {
+            lua_pushnil(lua);
+            lua_rawseti(lua, -2, (lua_Integer)i);
+        }
+    }
+    lua_pop(lua, 1);
+    return count;
+}
+
+size_t sandbox_hide_constructed(lua_State *lua)
+{
+    return set_constructed(lua, 0, false);
+}
+
+void sandbox_restore_constructed(lua_State *lua, size_t hidden)
+{
+    set_constructed(lua, hidden, true);
 }
 
 static int return_result(lua_State *lua, int status, lua_KContext context)
@@ -176,53 +219,32 @@ const char *sandbox_changed_metamethod(lua_State *lua)
 {
     const int list = lua_gettop(lua) + 1, table = list + 1, name = list + 2, value = list + 3;
     const char *changed = NULL;
+    luaL_checkstack(lua, 8, "classes");
     lua_rawgetp(lua, LUA_REGISTRYINDEX, &classes_key);
     lua_Integer count = (lua_Integer)lua_rawlen(lua, list);
-    for (lua_Integer i = 1; i < count && changed == NULL; i += 3) {
+    for (lua_Integer i = 1; i < count && changed == NULL; i += 2) {
         sandbox_charge(lua, 8);
         lua_rawgeti(lua, list, i);
         lua_rawgeti(lua, list, i + 1);
-        lua_rawgeti(lua, list, i + 2);
         lua_pushvalue(lua, name);
         lua_rawget(lua, table);
+        lua_pushvalue(lua, table);
+        sandbox_open_constant(lua, -1);
+        lua_pushvalue(lua, name);
+        lua_rawget(lua, -2);
         const bool is_same =
             lua_rawequal(lua, value, -1) && lua_isinteger(lua, value) == lua_isinteger(lua, -1);
-        changed = is_same ? NULL : lua_tostring(lua, name);
+        if (!is_same && lua_rawequal(lua, value, table)) { /* by a constructor: it is undone */
+            lua_pushvalue(lua, name);
+            lua_insert(lua, -2);
+            lua_rawset(lua, table);
+        } else if (!is_same) {
+            changed = lua_tostring(lua, name);
+        }
         lua_settop(lua, list);
     }
     lua_pop(lua, 1);
     return changed;
-}
-
-/* Is the table of one of these kinds, and has it no __index yet? */
-static bool can_become_class(lua_State *lua, int table, class_kinds kinds)
-{
-    const int top = lua_gettop(lua);
-    bool can = kinds == CLASSES_AND_OBJECTS && lua_getmetatable(lua, table);
-    for (lua_pushnil(lua); !can && lua_next(lua, table); lua_pop(lua, 1)) {
-        can = lua_isfunction(lua, -1);
-    }
-    lua_pushliteral(lua, "__index");
-    can &= lua_rawget(lua, table) == LUA_TNIL;
-    lua_settop(lua, top);
-    return can;
-}
-
-void sandbox_make_constant_class(lua_State *lua, lua_CFunction refuse, class_kinds kinds)
-{
-    const int table = lua_gettop(lua);
-    const bool gets_index = lua_istable(lua, table) && !sandbox_is_protected(lua, table) &&
-                            kinds != CLASSES_NONE && can_become_class(lua, table, kinds);
-    lua_pushvalue(lua, table);
-    sandbox_make_constant(lua, refuse);
-    if (gets_index) { /* not in the content, so pairs() does not show it */
-        lua_pushliteral(lua, "__index");
-        lua_pushvalue(lua, -1);
-        lua_pushvalue(lua, table);
-        lua_rawset(lua, table);
-        remember_metamethod(lua, table, table + 1);
-    }
-    lua_settop(lua, table - 1);
 }
 
 void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
@@ -239,7 +261,8 @@ void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
             lua_pushnil(lua);
             lua_rawset(lua, table);
         } else {
-            remember_metamethod(lua, table, lua_gettop(lua) - 1);
+            append_to(lua, &classes_key, table);
+            append_to(lua, &classes_key, lua_gettop(lua) - 1);
         }
     }
     lua_createtable(lua, 0, 8);
@@ -258,6 +281,7 @@ void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
     push_reader(lua, content);
     lua_setfield(lua, meta, "__index");
     lua_pushcfunction(lua, refuse);
+    lua_pushcclosure(lua, assign, 1);
     lua_setfield(lua, meta, "__newindex");
     lua_settop(lua, meta);
     lua_setmetatable(lua, table);

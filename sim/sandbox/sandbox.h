@@ -130,14 +130,14 @@ size_t sandbox_keys(lua_State *lua, int index);
  * which raises the error. Scripts read it as before, but lua_next() and lua_rawget() find no
  * content: C code must call sandbox_open_constant() first. */
 void sandbox_make_constant(lua_State *lua, lua_CFunction refuse);
-/* Which tables a constructor can use as a class. An object can be one, as in Child = Base:new(). */
-typedef enum class_kinds { CLASSES_NONE, CLASSES_WITH_FUNCTIONS, CLASSES_AND_OBJECTS } class_kinds;
-/* As sandbox_make_constant(), but such a table first becomes its own __index, if it has none. Then
- * the usual `self.__index = self` of a constructor changes nothing. */
-void sandbox_make_constant_class(lua_State *lua, lua_CFunction refuse, class_kinds kinds);
 /* `refuse` is not called for a key such as __index that the table has. Returns such a key whose
  * value was changed; NULL: there is none. */
 const char *sandbox_changed_metamethod(lua_State *lua);
+/* A constant table accepts the usual `self.__index = self` of a constructor. This must not pass
+ * information to or from a handler, so these two calls enclose it: the first hides such changes,
+ * and the second, with its result, undoes those of the handler and restores the others. */
+size_t sandbox_hide_constructed(lua_State *lua);
+void sandbox_restore_constructed(lua_State *lua, size_t hidden);
 /* If the value at `index` is a constant table, replaces it by a table with its content and returns
  * true. That table must not be changed, or given to a script. */
 bool sandbox_open_constant(lua_State *lua, int index);

@@ -92,7 +92,9 @@ static int run_and_check(lua_State *L)
     const call *what = lua_touserdata(L, 1);
     what->component->neighbours_line = 0;
     check_metamethods(L, what); /* the handler could undo the change of another function */
+    const size_t hidden = sandbox_hide_constructed(L);
     run_functions(L);
+    sandbox_restore_constructed(L, hidden);
     if (what->component->neighbours_line > 0) {
         me_check_neighbours(L, what->component);
     }

@@ -259,14 +259,6 @@ static void protect_libraries(lua_State *L)
     }
 }
 
-static bool has_text(const script *of, const char *words)
-{
-    char *text = g_strndup(of->text.text, of->text.size);
-    const bool has = strstr(text, words) != NULL;
-    g_free(text);
-    return has;
-}
-
 void constants_protect(lua_State *L)
 {
     script *of = script_of(L);
@@ -283,16 +275,13 @@ void constants_protect(lua_State *L)
     }
     search_observers(&s, of);
     protect_libraries(L);
-    const class_kinds classes = has_text(of, "self.__index") ? CLASSES_AND_OBJECTS
-                                : has_text(of, ".__index")   ? CLASSES_WITH_FUNCTIONS
-                                                             : CLASSES_NONE;
     lua_Integer count = (lua_Integer)lua_rawlen(L, s.tables);
     for (lua_Integer i = 1; i <= count; i++) {
         lua_rawgeti(L, s.tables, i);
         if (sandbox_is_iterator(L, -1)) {
             sandbox_stop_iterator(L, -1, refuse_iterator);
         }
-        sandbox_make_constant_class(L, refuse_change, classes);
+        sandbox_make_constant(L, refuse_change);
     }
     lua_settop(L, top);
 }

@@ -158,7 +158,8 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
     searched_begin_function(s);
     if (of->is_invariant) {
         /* Reads of variables are not followed, so none of them must be able to change. */
-        const bool has_variables = s->shared_data != 0 || s->properties_remember;
+        const bool has_variables =
+            s->shared_data != 0 || c->has_changed_data || s->properties_remember;
         if (c->question.was_true && !has_variables && case_sees_the_same(&c->question, w)) {
             return true;
         }
@@ -188,7 +189,7 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
     }
     ((own_property *)(uintptr_t)of)->has_remembered = c->has_changed_data && !of->is_invariant;
     c->has_changed_data |= a->changes_data;
-    s->properties_remember |= a->changes_data;
+    s->properties_remember |= a->changes_data && s->watchers_share_data;
     c->question.was_true = a->reason == NULL;
     return true;
 }

@@ -161,6 +161,19 @@ static void find_watched_callbacks(lua_State *L)
     }
 }
 
+/* Can one of these functions change data that a later one of them uses, or the reverse? */
+static bool share_data(lua_State *L, const int *functions)
+{
+    enum { SEARCHED_MAX = 16 };
+    bool share = false;
+    for (size_t i = 0; !share && functions[i] != LUA_NOREF && functions[i + 1] != LUA_NOREF; i++) {
+        const int alone[] = {functions[i], LUA_NOREF};
+        share = i >= SEARCHED_MAX || shared_data_can_change(L, alone, functions + i + 1) ||
+                shared_data_can_change(L, functions + i + 1, alone);
+    }
+    return share;
+}
+
 int check_read_only(lua_State *L)
 {
     const script *of = script_of(L);
@@ -180,6 +193,7 @@ int check_read_only(lua_State *L)
     shared_data_find(L, during_run, acting);
     if (of->checks_during_run) {
         remembered_data_find(L, during_run);
+        script_of(L)->watchers_share_data = share_data(L, during_run);
     }
     find_watched_callbacks(L);
     properties_find_useless(L);

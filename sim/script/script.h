@@ -298,6 +298,7 @@ struct script {
     bool lacks_clocks;                      /* it has read local_time of a trace */
     struct script_case *asked;              /* whose function runs; NULL: none */
     bool has_acted;                         /* see cases_note_acting() */
+    bool watchers_share_data;               /* properties with `at`, and cases of `reach` */
     bool properties_remember;               /* one has changed outer data, which others can read */
     bool shares_all_globals;                /* an acting function uses _G */
     uint64_t shared_sum;                    /* see shared_data_can_differ() */

@@ -613,6 +613,12 @@ int64_t search_latency_max(search *s, const candidate *c)
     return latency_at(s, c, UINT64_MAX);
 }
 
+/* These can have their own `fifo` and latencies. */
+static bool has_single_links(const char *text)
+{
+    return g_regex_match_simple("\\blink\\s*\\(|\\bmatrix\\s*=", text, G_REGEX_RAW, 0);
+}
+
 /* With the default latency, the links must not be slower than they can be now: a timeout that
  * repairs the scenario would not repair the result. An algorithm of the user can also rely on the
  * shortest latency, as the synchronisation of clocks does. */
@@ -622,7 +628,8 @@ static bool can_lose_links(search *s)
     search_set(&plain, "links", NULL);
     bool can = !computes_fifo(s->best.text) && !needs_fifo(s) &&
                search_latency_max(s, &plain) <= search_latency_max(s, &s->best) &&
-               (!has_own_algorithm(s) || latency_at(s, &plain, 0) >= latency_at(s, &s->best, 0));
+               (!has_own_algorithm(s) || (!has_single_links(s->best.text) &&
+                                          latency_at(s, &plain, 0) >= latency_at(s, &s->best, 0)));
     candidate_clear(&plain);
     return can;
 }

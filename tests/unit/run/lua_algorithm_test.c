@@ -449,7 +449,19 @@ Test (lua_algorithm, the_first_call_of_a_constructor_tells_other_nodes_nothing) 
                                     "C:new() end",
                                     ""),
                           0, false);
-    cr_expect_str_eq(said, "true;true;");
+    cr_expect_str_eq(said, "false;false;");
+    g_free(said);
+}
+
+Test (lua_algorithm, a_function_for_on_keeps_an_object_of_a_class_that_handlers_use) {
+    char *said =
+        notes_of(WITH_KEYS("local C, kept = { v = 7 }\n"
+                           "local function new(c) c.__index = c return setmetatable({}, c) end\n"
+                           "on('boot', function() kept = kept or new(C) assert(kept.v == 7) end)",
+                           "on_boot = function(me) me:note(tostring(C.__index) .. new(C).v) end",
+                           ""),
+                 0, false);
+    cr_expect_str_eq(said, "nil7;nil7;");
     g_free(said);
 }
 
