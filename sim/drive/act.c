@@ -439,8 +439,8 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
 {
     bool links = action_is_on_links(a);
     uint32_t first, second = NOBODY;
-    const bool second_is_last = links && a->whom.kind != TARGET_ANY && !is_chosen(&a->who) &&
-                                (a->who.kind == TARGET_ANY || is_chosen(&a->whom));
+    const bool second_is_last =
+        links && (a->who.kind == TARGET_ANY || (a->who.kind == TARGET_NODE && is_chosen(&a->whom)));
     /* A random first end must have a link to the second one, so that must be known before. */
     if (links && a->who.kind == TARGET_RANDOM && a->whom.kind != TARGET_RANDOM &&
         fault_find_target(f, w, a, &a->whom, event, NOBODY, p, who, &second)) {

@@ -6,7 +6,8 @@
  * a compare-and-swap that changes it from 0, and returns it with the next change.
  *
  * One post of a free semaphore can open a lock that starts at 0, or be a request. It was a request
- * if the process that takes it waits for this semaphore again without a post.
+ * if the process that takes it waits for this semaphore again without a post. A run also takes it
+ * for a request if that process seems to have begun its next round (descriptors.c).
  */
 #ifndef DASIM_OBSERVE_IMPROVISED_LOCK_H
 #define DASIM_OBSERVE_IMPROVISED_LOCK_H

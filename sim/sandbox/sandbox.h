@@ -131,7 +131,8 @@ size_t sandbox_keys(lua_State *lua, int index);
  * content: C code must call sandbox_open_constant() first. */
 void sandbox_make_constant(lua_State *lua, lua_CFunction refuse);
 /* `refuse` is not called for a key such as __index that the table has. Returns such a key whose
- * value was changed; NULL: there is none. */
+ * value was changed; NULL: there is none. If the new value is the table itself, as after
+ * `self.__index = self`, it restores the old one instead. */
 const char *sandbox_changed_metamethod(lua_State *lua);
 /* A constant table accepts the usual `self.__index = self` of a constructor. This must not pass
  * information to or from a handler, so these two calls enclose it: the first hides such changes,

@@ -171,6 +171,11 @@ bool fault_model_exceeds(const fault_model *m, fault_model *first)
     return (first->is_of_user && has_closer_crashes(m, first)) || has_new_role(m, first);
 }
 
+bool fault_model_is_of_user(const fault_model *m)
+{
+    return m->is_of_user;
+}
+
 bool fault_model_keeps_nodes(const fault_model *first, uint32_t nodes)
 {
     return first->fewest_refused < nodes;

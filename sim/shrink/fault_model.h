@@ -26,6 +26,7 @@ void fault_model_complete(fault_model *m, const run_result *result);
  * - with an algorithm of the user, more nodes that are down at once, no majority that stays up,
  *   or less than half of the time from a restart to the crash of another node. */
 bool fault_model_exceeds(const fault_model *m, fault_model *first);
+bool fault_model_is_of_user(const fault_model *m); /* its scenario has an algorithm of the user */
 /* Was a run with fewer than so many nodes refused, because they can have fixed roles? */
 bool fault_model_keeps_nodes(const fault_model *first, uint32_t nodes);
 

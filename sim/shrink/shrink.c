@@ -570,17 +570,6 @@ static scenario *load_candidate(search *s, const candidate *c)
     return of;
 }
 
-static bool has_own_algorithm(search *s)
-{
-    scenario *of = load_candidate(s, &s->best);
-    bool has = false;
-    for (uint32_t i = 0; of && i < of->world.stack_size; i++) {
-        has |= of->stack[i].is_of_user;
-    }
-    g_clear_pointer(&of, scenario_free);
-    return has;
-}
-
 /* A repaired algorithm sends other messages, which could overtake each other without `fifo`. One of
  * the user need not declare that it assumes this. */
 static bool needs_fifo(search *s)
@@ -628,8 +617,9 @@ static bool can_lose_links(search *s)
     search_set(&plain, "links", NULL);
     bool can = !computes_fifo(s->best.text) && !needs_fifo(s) &&
                search_latency_max(s, &plain) <= search_latency_max(s, &s->best) &&
-               (!has_own_algorithm(s) || (!has_single_links(s->best.text) &&
-                                          latency_at(s, &plain, 0) >= latency_at(s, &s->best, 0)));
+               (!fault_model_is_of_user(s->trial.first_model) ||
+                (!has_single_links(s->best.text) &&
+                 latency_at(s, &plain, 0) >= latency_at(s, &s->best, 0)));
     candidate_clear(&plain);
     return can;
 }
@@ -642,7 +632,7 @@ static bool can_lose_key(search *s, const char *key)
     /* An algorithm of the user can be written for its topology; its repair can need time. */
     const bool can_matter =
         g_str_equal(key, "topology") || (g_str_equal(key, "settle") && !s->trial.is_safety);
-    return !can_matter || !has_own_algorithm(s);
+    return !can_matter || !fault_model_is_of_user(s->trial.first_model);
 }
 
 /* Removes those of the keys that the failure does not need. */
