@@ -523,6 +523,13 @@ static void end_report(process_graph *g, const world *w)
     }
     const process *victim = waiting_victim(g);
     g->world = w;
+    if (victim && g->crash.number > 0 && victim->body.awaits == AWAITS_RESOURCE &&
+        victim->body.holder != NOBODY && !victim->could_share) {
+        g->last_ended_wait = (ended_wait){{g->crash.number, g->crash.at},
+                                          victim->body.process,
+                                          victim->body.object,
+                                          victim->body.holder};
+    }
     finding new = victim ? judge_before_death(g, victim) : (finding){0};
     if (world_allows_check(w, 0) && severity(&new) > severity(&g->earlier)) {
         finding_clear(&g->earlier);
@@ -602,6 +609,21 @@ static bool forget_future_of_servers(process_graph *g)
         p->body.future &= ~unshown;
     }
     return has_changed;
+}
+
+/* A process that has started again need not wait at the end, but the resource that it wanted before
+ * its crash can still belong to a process that has ended. */
+static void doubt_restarted_process(const process_graph *g, finding *result)
+{
+    const ended_wait *wait = &g->last_ended_wait;
+    const process *p = wait->crash.record > 0 ? process_with_number(g, wait->process) : NULL;
+    const process *holder = p ? ended_with_number(g, wait->holder) : NULL;
+    if (holder && wait_graph_holds(g->locks, holder->node, wait->resource) &&
+        wait_graph_last_end(g->locks, wait->resource).at.record < wait->crash.record) {
+        finding_clear(result);
+        *result = (finding){VERDICT_INCONCLUSIVE, wait->crash.record, wait->crash.at,
+                            describe_wait_for_ended(g, p, holder, wait)};
+    }
 }
 
 /* As mark_doubtful(), but it also looks at the servers without their future. */
@@ -717,6 +739,12 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     judge_end(g, w, end, result);
     if (earlier->reason == NULL) {
         return;
+    }
+    if (result->verdict == VERDICT_HOLDS && earlier->verdict == VERDICT_HOLDS) {
+        doubt_restarted_process(g, result);
+        if (result->verdict != VERDICT_HOLDS) {
+            return;
+        }
     }
     if (result->verdict == VERDICT_VIOLATED && earlier->verdict != VERDICT_VIOLATED) {
         append_earlier_wait(g, result);

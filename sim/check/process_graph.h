@@ -56,6 +56,12 @@ typedef struct noted_fault {
     char *text; /* the name of the process, or the warning */
 } noted_fault;
 
+/* A wait for a resource that has ended with the crash of the node that waited. */
+typedef struct ended_wait {
+    moment_of_run crash; /* record 0: there is no such wait */
+    uint32_t process, resource, holder;
+} ended_wait;
+
 typedef struct process_graph {
     const world *world; /* while the processes are judged: see world_allows_check() */
     descriptors *descriptors;
@@ -95,6 +101,7 @@ typedef struct process_graph {
     record crash;
     ended_cycle last_cycle;      /* of locks, at a crash or a pause of one of its nodes */
     noted_fault kill;            /* the last one */
+    ended_wait last_ended_wait;  /* of those that had a holder */
     moment_of_run *last_crashes; /* by node; record 0: none */
     noted_fault *warnings;       /* by node: the first one */
     int64_t reported_at;         /* the time at which `processes` are described */

@@ -468,3 +468,16 @@ GString *describe_ended_wait(const process_graph *g, const process *p)
     g_string_append_printf(text, " from %s", duration_format(p->body.since).text);
     return text;
 }
+
+char *describe_wait_for_ended(const process_graph *g, const process *p, const process *holder,
+                              const ended_wait *wait)
+{
+    GString *text = g_string_new(NULL);
+    append_name(g, text, p);
+    g_string_append_printf(text, " waited for resource %" PRIu32 " until its node crashed at %s; ",
+                           wait->resource, duration_format(wait->crash.at).text);
+    append_name(g, text, holder);
+    g_string_append(text, " held it when it ended, and no process has received it since then; a "
+                          "run without this crash shows whether the wait ends");
+    return g_string_free(text, FALSE);
+}

@@ -13,5 +13,8 @@ GString *list_stuck_processes(const process_graph *g, bool is_certain);
 guint list_other_processes(const process_graph *g, GString *text, bool serving, bool names_takers);
 /* "b (line 7) waited in p:receive() from 2.00 ms" */
 GString *describe_ended_wait(const process_graph *g, const process *p);
+/* `p` has started again after the wait, and `holder` has ended with the resource. To be freed. */
+char *describe_wait_for_ended(const process_graph *g, const process *p, const process *holder,
+                              const ended_wait *wait);
 
 #endif

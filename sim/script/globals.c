@@ -198,15 +198,19 @@ static bool is_assigned(const source *text, const char *name)
     return is;
 }
 
-/* faults { ... }, as if it were a function like lock_clients { ... } */
-static bool lacks_equals_sign(lua_State *L, const char *name)
+/* faults { ... } or duration "1s", as if it were a function like lock_clients { ... }. Returns
+ * what should follow the `=`; NULL: it is no such mistake. */
+static const char *value_without_equals_sign(lua_State *L, const char *name)
 {
     const source *text = &script_of(L)->text;
     const int line = line_of_caller(L);
-    const bool is_key =
-        g_strv_contains(scenario_keys, name) || g_strv_contains(algorithm_keys, name);
-    const size_t inside = is_key ? source_table(text, line, name) : SOURCE_NOWHERE;
-    return inside != SOURCE_NOWHERE && source_line(text, inside - 1) == line;
+    if (!g_strv_contains(scenario_keys, name) && !g_strv_contains(algorithm_keys, name)) {
+        return NULL;
+    }
+    const size_t inside = source_table(text, line, name);
+    return inside != SOURCE_NOWHERE && source_line(text, inside - 1) == line ? "{ ... }"
+           : source_calls_with_string(text, line, name)                      ? "\"...\""
+                                                                             : NULL;
 }
 
 /* __index of the globals: first calls that of the sandbox, then reports an unknown name. */
@@ -257,9 +261,10 @@ static int find_global(lua_State *L)
                 "unknown name %s; write an entry of a table as %.60s = ..., without a colon",
                 quote(name, lua_rawlen(L, 2), found), name);
     }
-    if (lacks_equals_sign(L, name)) {
-        fail_at(L, line_of_caller(L), "%s is a key, not a function; write %s = { ... }", name,
-                name);
+    const char *value = value_without_equals_sign(L, name);
+    if (value) {
+        fail_at(L, line_of_caller(L), "%s is a key, not a function; write %s = %s", name, name,
+                value);
     }
     const char *foreign = hint_for_foreign_name(L, name);
     if (did_you_mean_own(L, name, hint)[0] == '\0' && foreign &&

@@ -185,7 +185,7 @@ static void check_side_of_rate(lua_State *L, const char *name, uint32_t mask, bo
             "%s(): with `both`, %s also limits the other nodes; name only the links %s the node",
             name, has_uplink ? "uplink" : "downlink", has_uplink ? "from" : "to");
     }
-    if (has_uplink != has_downlink && has_uplink == is_to) {
+    if (is_to ? has_uplink : has_downlink) {
         fail_at(L, line_of_caller(L),
                 "%s(): %s is the rate of the %s, so this limits the other nodes; for the %s of "
                 "the node, name the links %s it",

@@ -23,6 +23,8 @@ bool source_has_member(const source *s, int line, const char *name);
 bool source_calls_member(const source *s, int line, const char *name, char member[64]);
 /* Returns true if `line` contains `name(`. */
 bool source_calls(const source *s, int line, const char *name);
+/* The same for `name "text"`. */
+bool source_calls_with_string(const source *s, int line, const char *name);
 /* Returns true if `line` ends with `// name`. */
 bool source_ends_with_division(const source *s, int line, const char *name);
 /* Returns true if an entry in `line` begins with `name: ` or `name:other {`. Lua reads a method. */

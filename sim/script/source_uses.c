@@ -21,16 +21,26 @@ static bool finds_member(const source *s, int line, const char *name, source_tok
     return false;
 }
 
-bool source_calls(const source *s, int line, const char *name)
+static bool has_call(const source *s, int line, const char *name, bool with_string)
 {
     source_token t, last = {0};
     for (size_t at = source_line_start(s, line), end = source_line_start(s, line + 1);
          next_token(s, at, &t) && t.at < end; at = t.at + t.size, last = t) {
-        if (token_is(s, &last, name) && token_is(s, &t, "(")) {
+        if (token_is(s, &last, name) && (with_string ? t.is_string : token_is(s, &t, "("))) {
             return true;
         }
     }
     return false;
+}
+
+bool source_calls(const source *s, int line, const char *name)
+{
+    return has_call(s, line, name, false);
+}
+
+bool source_calls_with_string(const source *s, int line, const char *name)
+{
+    return has_call(s, line, name, true);
 }
 
 bool source_ends_with_division(const source *s, int line, const char *name)

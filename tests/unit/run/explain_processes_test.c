@@ -51,6 +51,23 @@ Test (explain_processes, a_crash_does_not_hide_the_deadlock_that_it_ends) {
     expect_words(UNREPORTED("30ms"), "until its crash at 30.0 ms, without a report", true);
 }
 
+#define LEAKED(lock, duration)                                                                     \
+    "return scenario { nodes = 3, run = " lock ", duration = '" duration "', processes = {"        \
+    "process(1, function(p) p:lock(0) end), process(2, { on_recover = true }, function(p) "        \
+    "p:serve() p:sleep('10ms') while true do p:lock(0) p:sleep('50ms') p:unlock(0) end end) }, "   \
+    "faults = { every('100ms', crash(2, { lasts = '20ms' })) } }"
+
+Test (explain_processes, a_crash_at_the_end_does_not_hide_a_resource_that_was_never_released) {
+    static const char words[] = "p2 waited for resource 0 until its node crashed at 1.00 s; p1 "
+                                "held it when it ended";
+    expect_words(LEAKED("mutex.coordinator {}", "990ms"), "every_process_ends violated", true);
+    expect_words(LEAKED("mutex.coordinator {}", "1s"), "every_process_ends inconclusive", true);
+    expect_words(LEAKED("mutex.coordinator {}", "1s"), words, true);
+    expect_words(LEAKED("mutex.coordinator {}", "1025ms"), words, true);
+    expect_words(LEAKED("mutex.coordinator { lease = '150ms', request_timeout = '9ms' }", "1s"),
+                 "every_process_ends holds", true);
+}
+
 #define ENDED(delay, latency, timeout, fault)                                                      \
     "local function both(a, b) return function(p) p:lock(a) p:sleep('10ms') "                      \
     "p:lock(b, " timeout ") end end "                                                              \
