@@ -198,6 +198,21 @@ static void keep_failure(exploration *x, const trial *t, const char *draft)
     }
 }
 
+/* The steps do not show the values of answers and states, so the result needs the reason of a
+ * property that is about them. */
+static void keep_reason(exploration *x, const char *reason)
+{
+    const property *p = x->result.end == SEARCH_JUDGED ? x->result.property : NULL;
+    if (p && reason && !scenario_owns(p) &&
+        (p->operations || p == &nodes_agree || g_strcmp0(p->service, DASIM_MEMORY) == 0)) {
+        g_free(x->result.reason);
+        x->result.reason =
+            g_strconcat("The scenario that repeats these steps says: ", reason, NULL);
+    } else {
+        confirm_keep_reason(x, reason);
+    }
+}
+
 static void set_end_of_answers(const exploration *x, uint32_t attempt)
 {
     schedule t = {0};
@@ -258,7 +273,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
         same = false;
     }
     if (same) {
-        confirm_keep_reason(x, t.reason);
+        keep_reason(x, t.reason);
         keep_failure(x, &t, text);
         keep_details(x, &t, text, attempt);
         keep_differences(x, attempt);

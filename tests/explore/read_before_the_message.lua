@@ -1,6 +1,7 @@
 -- A read can come before the message with the addition. That hides no read of too much.
 -- explore --entries 2 | 2 | --entries is for a `workload`
 -- explore --faults "duplicate 1" | 1 | exact_sum +violated
+-- explore --faults "duplicate 1" | 1 | repeats these steps says: .*node 1 .* 2
 -- explore | 3 | the search cannot tell these cases apart
 -- repeated | exact_sum +violated
 local counter = algorithm {
