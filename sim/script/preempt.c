@@ -30,32 +30,72 @@ static uint32_t take_process(lua_State *L, const location *p, const scenario *ou
     return found;
 }
 
-/* { "left", 3, "right" }: three steps of left, then one of right. { "left", 2 * ms, "right" }: the
- * step of right begins 2 ms after the start of the run. */
-static void take_order(lua_State *L, const location *p, const scenario *out, preempt_config *config)
+typedef enum entry_kind { ENTRY_NONE, ENTRY_TIME, ENTRY_NAME, ENTRY_COUNT } entry_kind;
+
+/* Of the value on top of the stack. A text such as "5ms" is a time, unless it names a process. */
+static entry_kind kind_of_entry(lua_State *L, const scenario *of)
 {
-    reader list = reader_of_value(L, -1, p, NULL, true);
-    GArray *order = g_array_new(FALSE, FALSE, sizeof(preempt_turn));
+    if (lua_type(L, -1) == LUA_TNUMBER) {
+        return ENTRY_COUNT;
+    }
+    bool is_time = lua_type(L, -1) == LUA_TSTRING ? g_ascii_isdigit(string_at(L, -1)[0])
+                                                  : lua_isuserdata(L, -1);
+    for (uint32_t i = 0; is_time && lua_type(L, -1) == LUA_TSTRING && i < of->process_count; i++) {
+        is_time = strcmp(script_of(L)->processes[i]->name, string_at(L, -1)) != 0;
+    }
+    return is_time ? ENTRY_TIME : ENTRY_NAME;
+}
+
+/* { "left", 3, "right" }: three steps of left, then one of right. { "left", 2 * ms, "right" }: the
+ * step of right begins 2 ms after the start of the run. Returns the number of steps, and writes
+ * them to `order` unless it is NULL. */
+static size_t read_order(lua_State *L, const reader *list, const scenario *of, preempt_turn *order)
+{
     preempt_turn turn = {0};
+    size_t count = 0;
+    entry_kind before = ENTRY_NONE;
     location entry;
-    for (size_t i = 1; reader_entry(&list, i, &entry); i++) {
-        bool is_count = order->len > 0 && lua_isinteger(L, -1), is_time = lua_isuserdata(L, -1);
-        int64_t times = is_count ? take_integer(L, -1, &entry, 1, ORDER_MAX) - 1 : !is_time;
-        if (is_time) {
+    for (size_t i = 1; reader_entry(list, i, &entry); i++) {
+        const entry_kind kind = kind_of_entry(L, of);
+        if ((before == ENTRY_TIME && kind != ENTRY_NAME) ||
+            (before != ENTRY_NAME && kind == ENTRY_COUNT)) {
+            fail_value(L, -1, &entry,
+                       "; a time stands before a name, and a number of steps after it",
+                       "the name of a process");
+        }
+        int64_t steps = kind == ENTRY_NAME;
+        if (kind == ENTRY_TIME) {
             turn.at = take_duration(L, -1, &entry);
-        } else if (!is_count) {
-            turn.process = take_process(L, &entry, out);
+        } else if (kind == ENTRY_NAME) {
+            turn.process = take_process(L, &entry, of);
+        } else {
+            steps = take_integer(L, -1, &entry, 1, ORDER_MAX) - 1;
         }
-        for (; times > 0 && order->len < ORDER_MAX; times--) {
-            g_array_append_val(order, turn);
-            turn.at = 0;
+        if (kind == ENTRY_TIME && i == lua_rawlen(L, list->table)) {
+            fail_at(L, location_line(L, &entry),
+                    "preempt ends with a time; write it before the name of the process that waits");
         }
+        if (count + (size_t)steps > ORDER_MAX) {
+            fail_at(L, location_line(L, &entry), "preempt has more than %d steps", ORDER_MAX);
+        }
+        for (; steps > 0; steps--, count++, turn.at = 0) {
+            if (order) {
+                order[count] = turn;
+            }
+        }
+        before = kind;
         lua_pop(L, 1);
     }
-    preempt_turn *kept = script_allocate(L, order->len * sizeof *kept);
-    memcpy(kept, order->data, order->len * sizeof *kept);
-    *config = (preempt_config){.kind = PREEMPT_ORDER, .steps = order->len, .order = kept};
-    g_array_free(order, TRUE);
+    return count;
+}
+
+static void take_order(lua_State *L, const location *p, const scenario *of, preempt_config *config)
+{
+    const reader list = reader_of_value(L, -1, p, NULL, true);
+    const size_t count = read_order(L, &list, of, NULL);
+    preempt_turn *order = script_allocate(L, count * sizeof *order);
+    read_order(L, &list, of, order);
+    *config = (preempt_config){.kind = PREEMPT_ORDER, .steps = count, .order = order};
 }
 
 static void take_table(lua_State *L, const location *p, preempt_config *out)

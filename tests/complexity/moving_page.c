@@ -1,5 +1,5 @@
 /* A memory with one page that moves to each node that uses it. Node 0 is the manager, and node 1 is
- * the first owner. With -DTICK, a timer never ends. */
+ * the first owner. With -DTICK, a timer never ends; with -DBOUNCES, a request is forwarded for ever. */
 #include <dasim.h>
 
 enum { ASK, FORWARD, PAGE };
@@ -60,6 +60,10 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
         dasim_send(self, my->owner, FORWARD, &f, sizeof f);
         my->owner = f.node;
     } else if (message->type == FORWARD) {
+#ifdef BOUNCES
+        dasim_send(self, message->from, FORWARD, &f, sizeof f);
+        return;
+#endif
         my->has_page = false;
         f.page = my->value;
         dasim_send(self, f.node, PAGE, &f, sizeof f);

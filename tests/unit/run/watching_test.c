@@ -181,3 +181,34 @@ Test (watching, a_failed_assert_stays_a_violation) {
     cr_expect_eq(o.result->exit_status, 0);
     outcome_clear(&o);
 }
+
+/* The nodes in the order of their entries. To be freed. */
+static char *order_of_entries(const char *entries, uint64_t seed)
+{
+    char *text = g_strdup_printf(
+        "property('order', 'x', function(run) local all = '' "
+        "for _, e in ipairs(run.GRANTED) do all = all .. e.node end return all end) "
+        "return scenario { nodes = 6, run = mutex.coordinator {}, shuffle_ties = true, "
+        "workload = lock_clients { think = '5ms', hold = '1ms', entries = 1 }, faults = { %s } }",
+        entries);
+    outcome o = perform(text, seed, NULL);
+    char *order = g_strdup(verdict_of(&o, "order")->finding.reason);
+    outcome_clear(&o);
+    g_free(text);
+    return order;
+}
+
+Test (watching, a_function_that_does_nothing_changes_no_shuffled_tie) {
+    char *first = order_of_entries("", 1);
+    bool seeds_differ = false;
+    for (uint64_t seed = 1; seed <= 8; seed++) {
+        char *plain = order_of_entries("", seed);
+        char *watched = order_of_entries("at('5ms', call(function() end))", seed);
+        cr_expect_str_eq(watched, plain);
+        seeds_differ |= strcmp(plain, first) != 0;
+        g_free(plain);
+        g_free(watched);
+    }
+    cr_expect(seeds_differ);
+    g_free(first);
+}
