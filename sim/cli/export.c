@@ -8,7 +8,7 @@
 static const option options[] = {
     {"to", "FORMAT", "a format that --help lists (default: by the end of the file name)"},
     {"out", "FILE", "or -o FILE: file to write (default: standard output); may be repeated"},
-    {"no-state", NULL, "for .dtrace, .html and .svg: without the states of nodes"},
+    {"no-state", NULL, "leave out the states of the nodes, if the format has them"},
     {"trace-limit", "SIZE", "cut files near this size, a page before compression (default: 500MB)"},
     WINDOW_OPTIONS,
     {0},

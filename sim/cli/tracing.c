@@ -244,8 +244,7 @@ void writing_begin(writing *x, const world *w, export_about about)
         x->without_state = true;
     }
     if (x->as->has_only_states && x->without_state) {
-        complain("%s gets no rows, because the states of the nodes were left out; repeat the run "
-                 "without --no-state",
+        complain("%s gets no rows, because --no-state has left out the states of the nodes",
                  x->out.name);
     }
     enum { BYTES_PER_CHANGED_BYTE = 8 };
@@ -315,12 +314,12 @@ char *writing_why_full(const writing *x)
         return g_strdup_printf("the trace %s can no longer be written", x->out.name);
     }
     if (x->as->has_only_states && x->window->from > 0) {
-        return g_strdup_printf("the trace %s has reached %" G_GUINT64_FORMAT
+        return g_strdup_printf("the trace %s has reached the limit of %" G_GUINT64_FORMAT
                                " bytes, if all values from before --from count: select nodes with "
                                "--node, or set --trace-limit",
                                x->out.name, x->limit);
     }
-    return g_strdup_printf("the trace %s has reached %" G_GUINT64_FORMAT
+    return g_strdup_printf("the trace %s has reached the limit of %" G_GUINT64_FORMAT
                            " bytes%s: %sset --trace-limit",
                            x->out.name, x->limit, x->is_page ? " before compression" : "",
                            x->as->is_whole ? "" : "write a part of the run with --until, or ");
