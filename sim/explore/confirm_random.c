@@ -245,15 +245,43 @@ static void note_beyond_limit(exploration *x, const run_result *r)
     }
 }
 
-/* The search knows that a final read is missing only in runs that end by themselves. */
-static void note_undecided(const exploration *x, const run_result *r)
+static bool is_undecided(const exploration *x, const run_verdict *v)
 {
-    for (guint i = 0; r && x->tested && r->status == RUN_DONE && i < r->verdicts->len; i++) {
+    return v->property->operations && v->finding.verdict == VERDICT_INCONCLUSIVE &&
+           v->finding.reason && judge_contains(x->options.judge, v->property);
+}
+
+/* The search knows that a final read is missing only in runs that end by themselves. Returns false
+ * if a limit has cut the run before it could show that. */
+static bool note_undecided(const exploration *x, const run_result *r)
+{
+    for (guint i = 0; r && x->tested && i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        if (v->property->operations && v->finding.verdict == VERDICT_INCONCLUSIVE) {
+        if (is_undecided(x, v) && r->status == RUN_LIMIT) {
+            return false;
+        }
+        if (is_undecided(x, v) && (r->status == RUN_DONE || r->status == RUN_SHORT)) {
             judge_note_run(x->options.judge, v->property, &v->finding);
         }
     }
+    return true;
+}
+
+/* The same with more events. If even these are too few, a final read can be missing. Frees `s`. */
+static void note_undecided_later(const exploration *x, scenario *s, uint64_t seed)
+{
+    static char too_long[] = "there are too many events to see whether a final read follows; set a "
+                             "shorter `duration`";
+    run_result *r = confirm_longer_run(x, s, seed);
+    const bool is_cut = !note_undecided(x, r);
+    for (guint i = 0; is_cut && i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (is_undecided(x, v) && v->property->has_stragglers) {
+            judge_note_run(x->options.judge, v->property, &(finding){.reason = too_long});
+        }
+    }
+    run_result_free(r);
+    scenario_free(s);
 }
 
 /* A search takes a token that a node sends without having it for a copy. A run can doubt that. */
@@ -341,7 +369,7 @@ char *confirm_violating_run(exploration *x, catalogue *modules, const char *want
     scenario_files *files = scenario_files_new();
     scenario *s = load_again(x, files, 1, modules, keeps_requests);
     char *words = NULL;
-    bool looks_for_standstill = !wanted && !x->doubt[0];
+    bool looks_for_standstill = !wanted && !x->doubt[0], has_prolonged = false;
     for (uint64_t seed = 1, last = RANDOM_RUNS; s && seed <= last && words == NULL; seed++) {
         run_result *r = run_scenario(s, seed, &next, NULL);
         if (r && r->events > options.events) {
@@ -377,7 +405,10 @@ char *confirm_violating_run(exploration *x, catalogue *modules, const char *want
         note_cases(x, r);
         note_tested(x, r);
         note_beyond_limit(x, r);
-        note_undecided(x, r);
+        if (!note_undecided(x, r) && !has_prolonged) {
+            has_prolonged = true; /* longer runs take time */
+            note_undecided_later(x, load_again(x, files, seed, modules, keeps_requests), seed);
+        }
         note_invented_token(x, r);
         note_unaccepted(x, r);
         note_ignored(x, s, r);
