@@ -46,15 +46,35 @@ static void append_losses_before(GString *text, const world *w, uint32_t index,
     g_free(where);
 }
 
-/* The losses before the latest wrong suspicions, once for each pair of nodes. Returns the number of
- * these pairs, but stops at the first one that is not named. */
+/* The last violation of a safety property, up to the record `until`, to which a suspicion is known
+ * to have led. Returns its record; 0: there is none. */
+static uint64_t violation_by_suspicion(const run_result *r, const suspicion_log *log,
+                                       uint64_t until)
+{
+    uint64_t last = 0;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (is_surprise(v) && !v->property->liveness && v->finding.record <= until &&
+            suspicion_log_origin(log, v->finding.record) > 0) {
+            last = MAX(last, v->finding.record);
+        }
+    }
+    return last;
+}
+
+/* The losses before the wrong suspicion that has led to a violation, and before the latest ones,
+ * once for each pair of nodes. Returns the number of these pairs, but stops at the first one that
+ * is not named. */
 static uint32_t append_lost_heartbeats(GString *text, const run_result *r, const suspicion_log *log,
                                        uint64_t until)
 {
     uint64_t pairs[LOSSES_NAMED_MAX];
     uint32_t count = 0;
-    for (uint32_t i = suspicion_log_count(log, until); i-- > 0;) {
-        const wrong_suspicion *each = suspicion_log_get(log, i);
+    const uint32_t all = suspicion_log_count(log, until);
+    const uint64_t caused = all > 0 ? violation_by_suspicion(r, log, until) : 0;
+    for (uint32_t i = all + (caused > 0); i-- > 0;) {
+        const wrong_suspicion *each =
+            suspicion_log_get(log, i == all ? suspicion_log_origin(log, caused) - 1 : i);
         const uint64_t pair =
             (uint64_t)MIN(each->node, each->suspected) << 32 | MAX(each->node, each->suspected);
         bool is_new = each->losses > 0;
@@ -161,22 +181,6 @@ static void put_short_timeout(page *p, const scenario *s, const run_result *r, u
                                    c->algorithm->name, duration_format(timeout).text,
                                    duration_format(interval).text));
     }
-}
-
-/* The last violation of a safety property, up to the record `until`, to which a suspicion is known
- * to have led. Returns its record; 0: there is none. */
-static uint64_t violation_by_suspicion(const run_result *r, const suspicion_log *log,
-                                       uint64_t until)
-{
-    uint64_t last = 0;
-    for (guint i = 0; i < r->verdicts->len; i++) {
-        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        if (is_surprise(v) && !v->property->liveness && v->finding.record <= until &&
-            suspicion_log_origin(log, v->finding.record) > 0) {
-            last = MAX(last, v->finding.record);
-        }
-    }
-    return last;
 }
 
 static void append_suspicion(GString *text, const char *before, const wrong_suspicion *suspicion)

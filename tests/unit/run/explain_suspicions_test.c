@@ -261,3 +261,11 @@ Test (explain_suspicions, losses_count_only_until_the_timer_of_a_paused_node_is_
     expect_words(PAUSED_BULLY("at('50ms', cut(1, 0, { lasts = '60ms' })), " CUT_IN_PAUSE),
                  "HEARTBEAT from node 1 to node 0 was lost at 60.0 ms", true);
 }
+
+Test (explain_suspicions, the_first_lost_heartbeat_is_one_that_has_led_to_the_violation) {
+    expect_words("return scenario { nodes = 5, run = mutex." WATCHED(
+                     "") ", duration = '1s', "
+                         "links = { uplink = '1Mbit/s', header = '40B', queue = '0B' }, "
+                         "workload = lock_clients { hold = '50ms', entries = 5 } }",
+                 "expires; possible cause: HEARTBEAT from node 4 to node 3 was lost", true);
+}
