@@ -417,10 +417,11 @@ $(call object,$(MODULE_SOURCES)): $(BUILD_DIR)/obj/%.o: %.c $(STAMP)
 	$(Q)$(CC) -std=gnu23 $(WARNINGS) -O2 -fno-builtin -ffreestanding $(DEPEND) -Isim \
 	    $(call accepts,-fno-tree-loop-distribute-patterns) $(MODULE_CFLAGS) -c -o $@ $<
 
+# As with dasim.pc, a handler stays on the stack during its last call: --stop-at looks for it there.
 $(BUILD_DIR)/obj/algorithms/%.o: algorithms/%.c $(STAMP)
 	$(call say,CC,$<)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(COMMON) $(MODULE_CFLAGS) -c -o $@ $<
+	$(Q)$(CC) $(COMMON) $(MODULE_CFLAGS) -fno-optimize-sibling-calls -c -o $@ $<
 
 $(BUILD_DIR)/obj/tests/bench/modules/%.o: tests/bench/modules/%.c $(STAMP)
 	$(call say,CC,$<)

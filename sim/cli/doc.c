@@ -1,6 +1,7 @@
 /* dasim doc NAME: explains an algorithm, a property or a metric from its declaration. */
 #include "cli/cli.h"
 
+#include "base/plural.h"
 #include "check/operations.h"
 #include "complexity/complexity.h"
 #include "observe/metric_table.h"
@@ -60,13 +61,14 @@ static void append_params(GString *text, const dasim_param *params)
     }
 }
 
+static const char *const type_names[DASIM_TYPES] = {[DASIM_BOOL] = "bool", [DASIM_U8] = "u8",
+                                                    [DASIM_U16] = "u16",   [DASIM_U32] = "u32",
+                                                    [DASIM_U64] = "u64",   [DASIM_I32] = "i32",
+                                                    [DASIM_I64] = "i64",   [DASIM_NODE] = "node",
+                                                    [DASIM_TIME] = "time", [DASIM_STAMP] = "stamp"};
+
 static void append_fields(GString *text, const char *title, const dasim_field *fields)
 {
-    static const char *const types[DASIM_TYPES] = {[DASIM_BOOL] = "bool", [DASIM_U8] = "u8",
-                                                   [DASIM_U16] = "u16",   [DASIM_U32] = "u32",
-                                                   [DASIM_U64] = "u64",   [DASIM_I32] = "i32",
-                                                   [DASIM_I64] = "i64",   [DASIM_NODE] = "node",
-                                                   [DASIM_TIME] = "time", [DASIM_STAMP] = "stamp"};
     if (fields == NULL || fields->name == NULL) {
         return;
     }
@@ -79,7 +81,7 @@ static void append_fields(GString *text, const char *title, const dasim_field *f
                             : fields->count > 1                               ? "[]"
                                                                               : "";
         char *name = g_strconcat(fields->name, count, has_both ? "[node]" : "", NULL);
-        g_string_append_printf(text, "  %-28s %-6s %s", name, types[fields->type],
+        g_string_append_printf(text, "  %-28s %-6s %s", name, type_names[fields->type],
                                fields->help ? fields->help : "");
         if (fields->role) {
             g_string_append_printf(text, " (role: %s)", fields->role);
@@ -127,6 +129,47 @@ static void append_operations(GString *text, const dasim_algorithm *a, bool is_r
         }
     }
     append_messages(text, is_request ? "Requests" : "Indications", all);
+}
+
+static int by_offset(const void *a, const void *b)
+{
+    const dasim_field *x = a, *y = b;
+    return (x->offset > y->offset) - (x->offset < y->offset);
+}
+
+/* "16 bytes: i64 value at 0, u32 tag at 8" */
+static void append_layout(GString *text, const dasim_message *m)
+{
+    GArray *fields = g_array_new(FALSE, FALSE, sizeof(dasim_field));
+    for (const dasim_field *f = m->fields; f && f->name; f++) {
+        g_array_append_vals(fields, f, 1);
+    }
+    g_array_sort(fields, by_offset);
+    g_string_append_printf(text, "%" PRIu32 " byte%s", m->size, plural_s(m->size));
+    for (guint i = 0; i < fields->len; i++) {
+        const dasim_field *f = &g_array_index(fields, dasim_field, i);
+        g_string_append_printf(text, "%s %s %s%s", i == 0 ? ":" : ",", type_names[f->type], f->name,
+                               f->count > 1 ? "[]" : "");
+        if (f->offset != DASIM_AFTER) {
+            g_string_append_printf(text, " at %" PRIu32, f->offset);
+        }
+    }
+    g_array_free(fields, TRUE);
+}
+
+/* dasim.h does not describe these operations, and their fields can be declared in any order. */
+static void append_own_operations(GString *text, const dasim_algorithm *a, bool is_request)
+{
+    const dasim_message *all = is_request ? a->requests : a->indications;
+    for (uint32_t i = 0; all && all[i].name; i++) {
+        if (i == 0) {
+            heading(text,
+                    is_request ? "Requests, for a module in C" : "Indications, for a module in C");
+        }
+        g_string_append_printf(text, "  %-12s DASIM_OWN + %" PRIu32 ", ", all[i].name, i);
+        append_layout(text, &all[i]);
+        g_string_append_c(text, '\n');
+    }
 }
 
 /* Explains the conditions that the costs name, as the experiments in sim/complexity create them. */
@@ -308,10 +351,26 @@ static void append_assumptions(GString *text, const dasim_algorithm *a)
     }
 }
 
+static void add_property_names(GPtrArray *names)
+{
+    for (const property *const *p = property_all(); *p; p++) {
+        g_ptr_array_add(names, (char *)(uintptr_t)(*p)->name);
+    }
+}
+
 static void append_promise(GString *text, const char *name)
 {
-    const property *p = property_find(name);
-    g_string_append_printf(text, "  %-24s %s\n", name, p ? p->statement : "");
+    const property *known = property_find(name);
+    g_string_append_printf(text, "  %-24s %s", name,
+                           known ? known->statement
+                                 : "not a property of dasim, so a scenario must define it");
+    GPtrArray *names = g_ptr_array_new();
+    add_property_names(names);
+    const char *near =
+        known ? NULL : nearest_name(name, (const char *const *)names->pdata, names->len);
+    g_string_append_printf(text, "%s%s%s\n", near ? "; did you mean '" : "", near ? near : "",
+                           near ? "'?" : "");
+    g_ptr_array_free(names, TRUE);
 }
 
 static void append_promises(GString *text, const dasim_algorithm *a)
@@ -356,6 +415,8 @@ static void append_algorithm(GString *text, const dasim_algorithm *a, const char
     append_messages(text, "Messages", a->messages);
     append_operations(text, a, true);
     append_operations(text, a, false);
+    append_own_operations(text, a, true);
+    append_own_operations(text, a, false);
     append_fields(text, "State", a->state);
     append_fields(text, "Stable storage", a->stable);
     if (file) {
@@ -449,9 +510,7 @@ static void complain_unknown(catalogue *modules, const char *name)
     for (char **algorithm = names; *algorithm; algorithm++) {
         g_ptr_array_add(all, *algorithm);
     }
-    for (const property *const *p = property_all(); *p; p++) {
-        g_ptr_array_add(all, (char *)(uintptr_t)(*p)->name);
-    }
+    add_property_names(all);
     for (const metric_kind *kind = metric_all(); kind->name; kind++) {
         g_ptr_array_add(all, (char *)(uintptr_t)kind->name);
     }

@@ -139,8 +139,9 @@ static bool inspect_memory(const report *r, const elf_file *e)
         return refuse(r,
                       "the module has static or global variables%s%.60s; "
                       "keep the data of an algorithm in its state, and make constants const, as in "
-                      "`static const char *const names[]`",
-                      name ? ", such as " : "", name ? name : "");
+                      "`static const char *const names[]`%s",
+                      name ? ", such as " : "", name ? name : "",
+                      name ? "" : " and `(const dasim_message[]){ ... }`");
     }
     return true;
 }
