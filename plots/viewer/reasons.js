@@ -634,7 +634,7 @@ function oddFaults(run, violation, scene) {
  * ended more than two timeouts before. */
 function wrongSuspicions(run, scene, faults) {
     const timeout = run.about.stack.find(({ service }) => service === 'failure_detector')?.params?.find(({ name }) => name === 'timeout')?.value ?? Infinity;
-    const isOld = (fault, suspicion) => fault && !fault.lasts && fault.what !== 'down' && run.at[suspicion] - fault.toAt > 2 * timeout;
+    const isOld = (fault, suspicion) => fault && !fault.lasts && run.at[suspicion] - fault.toAt > 2 * timeout;
     const isRelay = (fault, suspicion, [node, peer]) => scene.losses.some((i) => i < suspicion && run.node[i] === peer && run.peer[i] === node && isNamedBy(run, i, fault));
     const canCause = ({ kind, index, fault }, suspicion, parties) => index < suspicion && !isOld(fault, suspicion) &&
         (!['crash', 'pause', 'clock'].includes(kind) || parties.includes(run.node[index]) || (kind === 'crash' && isRelay(fault, suspicion, parties)));
@@ -650,7 +650,7 @@ function wrongSuspicions(run, scene, faults) {
             const hasEnded = scene.hasHolders && reports.at(-1) > request && run.what[run.whatOf[reports.at(-1)]].label === 'RESTORE';
             const index = reports.at(hasEnded ? -2 : -1);
             const isWrong = index !== undefined && index !== scene.index && run.what[run.whatOf[index]].label === 'SUSPECT' &&
-                !run.faults.some((fault) => fault.what === 'down' && fault.node === peer && fault.from < anchor);
+                !run.faults.some((fault) => fault.what === 'down' && fault.node === peer && fault.from < anchor && !isOld(fault, index));
             return isWrong && !faults.some((fault) => canCause(fault, index, [node, peer])) ? [{ kind: 'suspicion', peer, index, weight: WEIGHTS[hasEnded ? 'crash' : 'suspicion'] + (anchor === Math.max(...scene.anchors) ? 1 : 0), at: run.at[index] }] : [];
         });
     });

@@ -307,6 +307,21 @@ static bool has_outlasted_timeouts(const setbacks *s, const world *w)
     return has;
 }
 
+/* Would a closer suspect have the same words? */
+static bool repeats_words(const suspects *found, uint32_t index)
+{
+    const record *r = &found->closest[index].record;
+    bool repeats = false;
+    for (uint32_t i = 0; i < index && r->kind == RECORD_LOST && !found->closest[index].crash; i++) {
+        const record *other = &found->closest[i].record;
+        repeats |= other->kind == r->kind && other->node == r->node && other->peer == r->peer &&
+                   other->component == r->component && other->type == r->type &&
+                   other->reason == r->reason &&
+                   g_str_equal(duration_format(other->at).text, duration_format(r->at).text);
+    }
+    return repeats;
+}
+
 static void prepend_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                              const suspects *found, GString *text)
 {
@@ -327,6 +342,9 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
     size_t before = text->len;
     g_string_prepend(text, found->has_more ? MORE_POSSIBLE "; " : "");
     for (uint32_t i = found->count; i-- > 0;) {
+        if (repeats_words(found, i)) {
+            continue;
+        }
         const record *r = &found->closest[i].record;
         before = i > 0 ? before : text->len;
         bool is_holder = r->kind == RECORD_CRASH && r->number == wait->holder_crash;

@@ -166,9 +166,15 @@ static char *words_of_conditions(const scenario *s, const run_result *r, uint32_
     return g_string_free(g_string_append(text, count > 1 ? " name" : " names"), FALSE);
 }
 
-/* The same for a wait after a crash, which the reason of the verdict already names. */
+/* The same for a wait after a crash, which the reason of the verdict already names. A disk that
+ * still fails explains the wait better. */
 static void put_unsurvived_crash(page *p, const scenario *s, const run_result *r)
 {
+    for (uint32_t node = 0; node < s->world.nodes; node++) {
+        if (world_is_up(r->world, node) && world_disk_refuses(r->world, node)) {
+            return;
+        }
+    }
     for (uint32_t i = s->world.stack_size; r->breaches && i-- > 0;) {
         record crash;
         if (last_violation(&s->world, i, r->verdicts, false, whole_run).record > 0) {

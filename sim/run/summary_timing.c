@@ -505,7 +505,7 @@ static bool can_delay_end_of_lease(const timing *t, const timing_fault *f, const
 {
     return (f->kind == TIMING_SLOW_NODE || (f->kind == TIMING_PAUSE && !f->was_idle)) &&
            duration_named(t->config, "lease") > 0 && f->amount >= until.at - f->since.at &&
-           first_holder(r, until) != NOBODY;
+           first_holder(r, until) == f->node;
 }
 
 /* Any of several timeouts can have expired. Returns false, and appends nothing, unless one of them
@@ -690,9 +690,10 @@ static causes append_faults(GString *text, const timing *t, const run_result *r,
     const timing_fault *all = breaches_timing_faults(r->breaches, &count);
     const timing of_clocks = timing_of_clocks(t, r);
     append_clocks(text, &of_clocks, clocks, BEFORE_FAULTS, &found);
-    for (uint32_t i = count; i-- > 0;) {
-        const timing_fault *f = &all[i];
-        if (!(is_possible(&of_clocks, f) || can_delay_end_of_lease(t, f, r, until)) ||
+    for (uint32_t i = 2 * count; i-- > 0;) { /* the latest first, and short delays last */
+        const timing_fault *f = &all[i % count];
+        const bool is_large = is_possible(&of_clocks, f);
+        if (!(i >= count ? is_large : !is_large && can_delay_end_of_lease(t, f, r, until)) ||
             (f->kind == TIMING_STEP &&
              !clock_matters(&of_clocks, r->breaches, f->node, f->since.record))) {
             continue;

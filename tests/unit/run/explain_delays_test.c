@@ -490,3 +490,14 @@ Test (explain_delays, of_one_message_are_only_a_possible_cause_for_raft) {
     expect_words(MEMORY(RAFT, "delay('ACK', nth(3), '200ms'), at('500ms', partition({ 0 }))"),
                  "possible cause: the slowest message took 201 ms", true);
 }
+
+Test (explain_delays, slow_nodes_do_not_hide_the_pause_of_a_holder) {
+    static const char text[] =
+        "return scenario { nodes = 4, run = mutex.coordinator { request_timeout = '50ms', "
+        "lease = '200ms' }, workload = lock_clients { clients = { 1, 2, 3 }, hold = '20ms', "
+        "think = '5ms', entries = 2 }, faults = { at('10ms', pause(1, { lasts = '500ms' })), "
+        "at('100ms', slow(all(), '10us', { lasts = '200ms' })) } }";
+    expect_words(text, "possible cause: node 1 was paused from 10.0 ms to 510 ms", true);
+    expect_words(text, "also possible: node 1 was slow", true);
+    expect_words(text, "node 3 was slow", false);
+}

@@ -546,3 +546,19 @@ Test (explain_losses, disks_that_are_slower_than_each_election_are_no_short_sett
                  "faults = { at('2s', disk(all(), { slow = '400ms' })) } }",
                  "nodes or disks have been busy", true);
 }
+
+Test (explain_losses, no_cause_is_named_twice) {
+    static const char text[] =
+        "return scenario { nodes = 3, duration = '2s', run = memory." RAFT ", "
+        "workload = memory_clients { think = '20ms', writes = '30%' }, "
+        "faults = { drop('ACK', each(), { to = leader() }) } }";
+    expect_words(text, "possible cause: the ACK from node 0 to node 1 was lost at 181 ms", true);
+    expect_words(text, "also possible: the ACK from node 0 to node 1 was lost at 181 ms", false);
+}
+
+Test (explain_losses, a_crash_is_not_blamed_while_a_disk_is_full) {
+    static const char text[] = ON_RAFT("{ 0 }", "at('50ms', crash(2, { lasts = '10ms' })), "
+                                                "at('300ms', disk(0, { full = true }))");
+    expect_words(text, "node 0 still cannot write to its disk", true);
+    expect_words(text, "survives crashes only under the conditions", false);
+}
