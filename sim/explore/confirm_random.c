@@ -328,14 +328,15 @@ static void note_ignored(exploration *x, const scenario *s, const run_result *r)
 }
 
 /* A search assumes that each message arrives in the end. That is wrong if time stands still, for
- * example because a timer of 0 is armed again and again. Only liveness depends on it. */
+ * example because a timer of 0 is armed again and again. Without times, only liveness depends on
+ * it. */
 static bool can_be_stuck(const exploration *x, const run_result *r)
 {
-    bool has_liveness = false;
+    bool needs_time = x->options.times.tick > 0;
     for (guint i = 0; i < x->expected->len; i++) {
-        has_liveness |= ((const property *)x->expected->pdata[i])->liveness;
+        needs_time |= ((const property *)x->expected->pdata[i])->liveness;
     }
-    return has_liveness && r && r->status == RUN_LIMIT &&
+    return needs_time && r && r->status == RUN_LIMIT &&
            world_events_at_instant(r->world) > EVENTS_AT_INSTANT;
 }
 

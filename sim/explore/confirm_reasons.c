@@ -53,6 +53,9 @@ const char *confirm_why_no_proof(const exploration *x, GString *text)
                  "which only a further client could end, in a loop that finds only the end of a "
                  "stream, an error or no room, or behind a process that goes on for ever; "
                  "without p:serve(), and with loops that end, the search shows such a run"
+           : r->omissions & OMITS_STOPPED_TIME
+               ? "in some run, a handler arms its timer with 0 again and again, so time stops; if "
+                 "it waits for a deadline, compare with >= instead of >"
            : r->omissions & OMITS_HIGH_RESOURCE
                ? "the lock grants a resource above 31, which a search does not follow"
            : r->omissions & OMITS_BRIEF_RIGHT

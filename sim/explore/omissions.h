@@ -55,6 +55,8 @@ typedef enum omission {
     OMITS_OWN_MARKS = 1 << 28,
     /* A token that a node sends to itself can be a second one. */
     OMITS_OWN_TOKEN = 1 << 29,
+    /* What a real clock would show after a timer of 0 that is armed again and again. */
+    OMITS_STOPPED_TIME = 1 << 30,
 } omission;
 
 #endif

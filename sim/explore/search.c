@@ -143,6 +143,21 @@ static void note_left_out(search *x, uint32_t first)
     }
 }
 
+/* The same steps. Time stops if it cannot pass before a timer expires which changes nothing. */
+static void note_stopped_time(search *x, uint32_t first)
+{
+    const step_block *b = x->steps.block;
+    bool repeats = false, passes = x->options->times.tick == 0;
+    for (uint32_t i = first; !passes && i < b->step_count; i++) {
+        const found_step *s = &b->steps[i];
+        repeats |= input_is_timer(s->origin.input) && s->fingerprint == x->steps.row.before;
+        passes = input_is_time(s->origin.input);
+    }
+    if (repeats && !passes) {
+        node_steps_omit(x->steps.nodes, OMITS_STOPPED_TIME);
+    }
+}
+
 /* Notes the properties that would be violated if nothing else happened. Returns true if one can be
  * false on a cycle through this state. The past stays the same on a cycle, but the nodes do not. */
 static bool note_unmet(search *x, uint32_t state)
@@ -383,6 +398,7 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
     const uint32_t first_step = b->step_count;
     successors_find(&x->steps, state);
     note_left_out(x, first_step);
+    note_stopped_time(x, first_step);
     if (b->end == SEARCH_COMPLETE && node_steps_refuse_accepts(x->steps.nodes)) {
         b->end = SEARCH_PROBLEM;
     }
