@@ -602,26 +602,6 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     settle(self);
 }
 
-/* The session with the node has ended, and so have its connections. */
-static void end_connections(dasim_node *self, uint32_t node, uint32_t error)
-{
-    bool has_connection = false;
-    for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
-        socket *s = &socket_state(self)->sockets[i];
-        if (s->domain == DASIM_SOCKET_INTERNET && s->type == DASIM_SOCKET_STREAM &&
-            s->node == node) {
-            has_connection |= s->phase == CONNECTED;
-            stream_end_session(self, s, error);
-        }
-    }
-    if (has_connection && error == DASIM_ECONNRESET) { /* the transport notes other reasons */
-        dasim_note(self,
-                   "node %u has crashed or given up, so all connections to it are reset; in TCP, "
-                   "one with nothing to send would stay half-open",
-                   node);
-    }
-}
-
 static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const void *arg,
                           size_t size)
 {
@@ -636,7 +616,8 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
         *socket_allowed(self, c->process) = op == DASIM_OUTPUT ? (uint32_t)c->value : 0;
     }
     if (op == DASIM_CLOSE) {
-        end_connections(self, c->process, (uint32_t)-c->value);
+        streams_end_session(self, c->process, (uint32_t)-c->value,
+                            c->flags & DASIM_FRAMES_ACKNOWLEDGED);
     }
     if (op == DASIM_CLOSE || f.kind < PACKET) {
         streams_hear(self, c->process);

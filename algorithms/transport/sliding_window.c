@@ -375,16 +375,16 @@ static void start_session(dasim_node *self, uint32_t node, int64_t mine, int64_t
     *p = (peer){.mine = mine, .its = its, .due = NEVER, .has_share = p->has_share};
 }
 
-static void close(dasim_node *self, uint32_t node, int64_t error)
+static void close(dasim_node *self, uint32_t node, int64_t error, uint32_t flags)
 {
-    dasim_call c = {.process = node, .descriptor = -1, .value = error};
+    dasim_call c = {.process = node, .descriptor = -1, .flags = flags, .value = error};
     dasim_indicate(self, DASIM_CLOSE, &c, sizeof c);
 }
 
 static void end_session(dasim_node *self, uint32_t node, int64_t error)
 {
     start_session(self, node, new_session(self), 0);
-    close(self, node, error);
+    close(self, node, error, 0);
     update_room(self, node);
 }
 
@@ -394,8 +394,9 @@ static bool is_current(dasim_node *self, uint32_t node, int64_t its)
 {
     peer *p = peer_of(self, node);
     if (its > p->its && p->its) { /* the other node has started a new session */
+        const uint32_t flags = p->first ? 0 : DASIM_FRAMES_ACKNOWLEDGED;
         start_session(self, node, p->mine, its);
-        close(self, node, -DASIM_ECONNRESET);
+        close(self, node, -DASIM_ECONNRESET, flags);
         update_room(self, node);
     } else if (p->its == 0) {
         p->its = its;

@@ -152,6 +152,27 @@ cases.returned = {
   faults = { at("50ms", crash(1, { lasts = "200ms" })) },
 }
 
+-- A connection that sends nothing stays half-open, also if the node that has crashed connects again.
+local function half_open(ends_it)
+  return {
+    server = function(p)
+      if p:now() < 100 * ms then p:accept(listener(p, 80)); p:sleep("1h") end
+      expect_error("ECONNREFUSED", p:connect(stream(p), 0, 81))
+    end,
+    client = function(p)
+      local s = stream(p)
+      assert(p:connect(s, 1, 80))
+      expect_error("ETIMEDOUT", p:receive(s, 10, { timeout = "5s" }))
+      assert(ends_it(p, s))
+      expect_error("ECONNRESET", p:receive(s, 10, { timeout = "1s" }))
+    end,
+    faults = { at("50ms", crash(1, { lasts = "200ms" })) },
+    on_recover = true,
+  }
+end
+cases.half_open_until_a_write = half_open(function(p, s) return p:send(s, "x") end)
+cases.half_open_until_a_shutdown = half_open(function(p, s) return p:shutdown(s, "write") end)
+
 -- A frame from before the crash arrives late, and has the number that the client expects next.
 cases.late_frame = {
   server = function(p)

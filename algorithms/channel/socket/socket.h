@@ -247,9 +247,10 @@ void frame_send(dasim_node *self, uint32_t node, const frame *f, const void *byt
 void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes, uint32_t size);
 /* The other end of an INTERNET stream no longer exists. */
 void stream_lose(socket *s, uint32_t error);
-/* The transport has lost frames to or from the node of the stream. If that node has begun a new
- * session, for example after a crash, a request for a connection is repeated, as in TCP. */
-void stream_end_session(dasim_node *self, socket *s, uint32_t error);
+/* The transport has lost frames to or from the node. If that node has begun a new session, for
+ * example after a crash, a request for a connection is repeated, as in TCP. `is_acknowledged`: see
+ * DASIM_FRAMES_ACKNOWLEDGED; then the streams become half-open. */
+void streams_end_session(dasim_node *self, uint32_t node, uint32_t error, bool is_acknowledged);
 /* A frame of a stream has come from the node, or its session has ended: sends the requests for
  * connections that were held back. */
 void streams_hear(dasim_node *self, uint32_t node);

@@ -8,6 +8,8 @@
  */
 #include "socket.h"
 
+#define GONE UINT32_MAX /* `remote` of a half-open stream; no socket has this ID */
+
 void frame_send(dasim_node *self, uint32_t node, const frame *f, const void *bytes, uint32_t size)
 {
     if (node == self->id) {
@@ -45,13 +47,39 @@ void stream_lose(socket *s, uint32_t error)
     }
 }
 
-void stream_end_session(dasim_node *self, socket *s, uint32_t error)
+/* A reader on another node sends WINDOW after half a buffer. So this is true, without any further
+ * frame, if it has read everything. */
+static bool has_wide_window(const dasim_node *self, const socket *s)
 {
-    if (s->phase == CONNECTING && error == DASIM_ECONNRESET) {
-        s->silence = HEARD;
-        send_frame(self, s, OPEN, s->advertised);
-    } else {
-        stream_lose(s, error);
+    return socket_has_much_room(self, s, socket_room(self) - (uint32_t)(s->limit - s->sent));
+}
+
+/* As in TCP, an end that has nothing to send does not notice that the other one is gone. If frames
+ * were in flight, it is not known whose they were. */
+void streams_end_session(dasim_node *self, uint32_t node, uint32_t error, bool is_acknowledged)
+{
+    uint32_t resets = 0;
+    for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
+        socket *s = &socket_state(self)->sockets[i];
+        if (s->domain != DASIM_SOCKET_INTERNET || s->type != DASIM_SOCKET_STREAM ||
+            s->node != node) {
+            continue;
+        }
+        if (s->phase == CONNECTING && error == DASIM_ECONNRESET) {
+            s->silence = HEARD;
+            send_frame(self, s, OPEN, s->advertised);
+        } else if (s->phase == CONNECTED && is_acknowledged && has_wide_window(self, s)) {
+            s->remote = GONE;
+        } else {
+            resets += s->phase == CONNECTED;
+            stream_lose(s, error);
+        }
+    }
+    if (resets > 0 && error == DASIM_ECONNRESET) { /* the transport notes other reasons */
+        dasim_note(self,
+                   "node %u has crashed or given up, and the connections to it are reset; in TCP, "
+                   "one with nothing to send would stay half-open",
+                   node);
     }
 }
 
@@ -184,7 +212,8 @@ void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes
     }
     socket *s = socket_find(self, f->to);
     bool due = s && s->node == node && s->remote == (f->kind == OPENED ? 0 : f->from);
-    if (!due && f->kind == DATA) { /* a late OPENED needs no RESET: withdraw() has sent one */
+    /* A late OPENED needs no RESET: withdraw() has sent one. */
+    if (!due && (f->kind == DATA || (f->to == GONE && f->kind != RESET))) {
         frame no = {.kind = RESET, .to = f->from, .from = f->to};
         frame_send(self, node, &no, NULL, 0);
     }
@@ -500,13 +529,6 @@ uint32_t stream_room(dasim_node *self, const socket *s)
 {
     uint64_t frames = s->node == self->id ? UINT32_MAX : *socket_allowed(self, s->node);
     return lesser(s->limit - s->sent, frames * DATA_MAX);
-}
-
-/* A reader on another node sends WINDOW after half a buffer. So this is true, without any further
- * frame, if it has read everything. */
-static bool has_wide_window(const dasim_node *self, const socket *s)
-{
-    return socket_has_much_room(self, s, socket_room(self) - (uint32_t)(s->limit - s->sent));
 }
 
 /* One frame is enough: the transport makes room for more, whether a process reads or not.
