@@ -163,7 +163,8 @@ static void append_assertions(const exploration *x, GString *text)
 /* For a property that the search decides by itself. It does not look for the subject. */
 static void append_untested(const exploration *x, const property *p, GString *text)
 {
-    if (x->tested && p->subject && !x->doubt[0] && !g_ptr_array_find(x->tested, p, NULL)) {
+    if (x->tested && !x->lacks_runs && p->subject && !x->doubt[0] &&
+        !g_ptr_array_find(x->tested, p, NULL)) {
         g_string_append_printf(
             text, "      perhaps never tested: random runs without faults have no %s\n",
             p->subject);
@@ -583,6 +584,9 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     }
     if (explore_limit(x)) {
         append_cause_of_limit(x, s, text);
+    }
+    if (x->lacks_runs) {
+        g_string_append(text, "  The random runs that check the search were interrupted.\n");
     }
     if (x->beyond_limit) {
         append_line("  A random run has come further: ", x->beyond_limit, ".", text);

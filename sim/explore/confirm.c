@@ -205,6 +205,7 @@ static void look_for_gaps(exploration *x, catalogue *modules)
     x->tested = g_ptr_array_new();
     x->case_seeds = g_new0(uint64_t, x->scenario->cases->len);
     char *detail = NULL, *words = confirm_violating_run(x, modules, NULL, false, &detail);
+    x->lacks_runs = x->options.interrupted && *x->options.interrupted;
     char *earlier = g_strdup(x->doubt); /* the search itself can have left something open */
     GString *text = g_string_new(NULL);
     const char *gap = earlier[0] ? earlier : confirm_why_no_proof(x, text);

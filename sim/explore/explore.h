@@ -88,6 +88,7 @@ typedef struct exploration {
                         * step; NULL: not known, see keep_cases() */
     uint32_t *case_steps; /* as `cases` of the result, but 0 if no run repeats the steps */
     GPtrArray *tested;    /* const property *: by one of these runs; NULL likewise */
+    bool lacks_runs;      /* an interrupt has cut these runs */
     world *world;         /* after the search: for world_failure() */
 } exploration;
 

@@ -297,6 +297,24 @@ static char *misread_line(const char *words, long stop, const char *text, size_t
     return hint ? g_strdup_printf("%ld: %s", hint_line, hint) : NULL;
 }
 
+/* After a comma, Lua does not say which bracket is open at the end of the file. NULL: none is. */
+static char *unclosed_bracket(const char *text, size_t size)
+{
+    char *all = only_code(text, size), *open = all + strlen(all);
+    long closed = 0, line = 1;
+    while (closed >= 0 && open > all) {
+        open--;
+        closed += (*open == '}' || *open == ')') - (*open == '{' || *open == '(');
+    }
+    for (const char *c = all; c < open; c++)
+        line += *c == '\n';
+    char *words =
+        closed < 0 ? g_strdup_printf("%ld: the file ends before this '%c' is closed", line, *open)
+                   : NULL;
+    g_free(all);
+    return words;
+}
+
 char *syntax_error(const char *message, const char *text, size_t size)
 {
     static const char stray[] = ": break outside loop at line ";
@@ -311,6 +329,8 @@ char *syntax_error(const char *message, const char *text, size_t size)
         return g_strdup_printf("%ld%.*s for <goto>", strtol(place + strlen(jump), NULL, 10),
                                (int)(place - words), words);
     char *misread = strstr(words, " near ") ? misread_line(words, line, text, size) : NULL;
+    if (misread == NULL && g_str_equal(words, ": unexpected symbol near <eof>"))
+        misread = unclosed_bracket(text, size);
     if (misread)
         return misread;
     const char *hint = syntax_hint(message, text, size);

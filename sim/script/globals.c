@@ -213,6 +213,15 @@ static const char *value_without_equals_sign(lua_State *L, const char *name)
                                                                              : NULL;
 }
 
+/* programs { [1] = { sleep("10ms") } }, or the same with p:sleep() */
+static bool is_sleep_in_program(lua_State *L, const char *name)
+{
+    const source *text = &script_of(L)->text;
+    return (strcmp(name, "sleep") == 0 || strcmp(name, "p") == 0) &&
+           source_calls(text, line_of_caller(L), "sleep") && source_mentions(text, "programs") &&
+           !source_mentions(text, "process");
+}
+
 /* __index of the globals: first calls that of the sandbox, then reports an unknown name. */
 static int find_global(lua_State *L)
 {
@@ -233,6 +242,11 @@ static int find_global(lua_State *L)
     char function[64];
     if (script_of(L)->is_in_handler) {
         refuse_in_handler(L, name);
+    }
+    if (is_sleep_in_program(L, name)) {
+        fail_at(L, line_of_caller(L),
+                "unknown name \"%s\"; a step of programs { ... } that waits is wait(\"10ms\")",
+                name);
     }
     if (strcmp(name, "p") == 0 &&
         source_finds_call(&script_of(L)->text, line_of_caller(L), name, function)) {

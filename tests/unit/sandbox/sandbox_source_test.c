@@ -106,6 +106,7 @@ static const source_case SOURCES[] = {
     {"\033Lua", 0, "a.lua: this is compiled Lua, but a scenario must be Lua source text"},
     {"x = = 1", 0, "a.lua:1: unexpected symbol near '='"},
     {"return 1 +", 0, "a.lua:1: unexpected symbol near <eof>"},
+    {"return {\n{ '{' },\nf(1,\n--[[ ) ]]", 0, "a.lua:3: the file ends before this '(' is closed"},
     {"local x <const> = 1 x = 2", 0, "a.lua:1: attempt to assign to const variable 'x'"},
     {"break", 0, "a.lua:1: `break` is not in a loop"},
     {"goto next\n\nreturn 1", 0, "a.lua:1: no visible label 'next' for <goto>"},
