@@ -616,8 +616,7 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
         *socket_allowed(self, c->process) = op == DASIM_OUTPUT ? (uint32_t)c->value : 0;
     }
     if (op == DASIM_CLOSE) {
-        streams_end_session(self, c->process, (uint32_t)-c->value,
-                            c->flags & DASIM_FRAMES_ACKNOWLEDGED);
+        streams_end_session(self, c->process, (uint32_t)-c->value, c->flags & DASIM_PEER_RESTARTED);
     }
     if (op == DASIM_CLOSE || f.kind < PACKET) {
         streams_hear(self, c->process);

@@ -18,7 +18,7 @@
  * never be measured.
  *
  * Two nodes share a session. It is identified by two numbers, one from each node; each number is
- * larger than all that its node has used before, even before a crash. Every frame carries both
+ * larger than all that its node has used for the other one, even before a crash. Every frame carries both
  * numbers, and a node discards frames of other sessions, however late they arrive. A node that has
  * crashed or given up starts a new session. The other node detects this, and both forget the frames
  * in flight.
@@ -349,13 +349,18 @@ static void update_room(dasim_node *self, uint32_t node)
 
 /* ---- sessions */
 
+/* A node that gives up adds 1 to its number. After a crash, it adds at least this much, so the other
+ * node can tell these two cases apart. */
+enum { RESTART_GAP = 1 << 16 };
+
 /* Returns a number that is larger than all before, and not 0. Thanks to the clock, this is also
  * true if stable storage was lost. The clock can be negative. */
 static int64_t new_session(dasim_node *self)
 {
     stable *kept = self->stable;
     int64_t now = dasim_clock(self);
-    int64_t next = kept->session == 0 || now > kept->session ? now : kept->session + 1;
+    const int64_t least = kept->session + RESTART_GAP;
+    int64_t next = kept->session == 0 || now > least ? now : least;
     kept->session = next != 0 ? next : 1;
     return kept->session;
 }
@@ -383,7 +388,10 @@ static void close(dasim_node *self, uint32_t node, int64_t error, uint32_t flags
 
 static void end_session(dasim_node *self, uint32_t node, int64_t error)
 {
-    start_session(self, node, new_session(self), 0);
+    stable *kept = self->stable;
+    const int64_t mine = peer_of(self, node)->mine, next = mine == -1 ? 1 : mine + 1;
+    kept->session = next > kept->session ? next : kept->session;
+    start_session(self, node, next, 0);
     close(self, node, error, 0);
     update_room(self, node);
 }
@@ -394,7 +402,8 @@ static bool is_current(dasim_node *self, uint32_t node, int64_t its)
 {
     peer *p = peer_of(self, node);
     if (its > p->its && p->its) { /* the other node has started a new session */
-        const uint32_t flags = p->first ? 0 : DASIM_FRAMES_ACKNOWLEDGED;
+        const bool has_restarted = (uint64_t)its - (uint64_t)p->its >= RESTART_GAP;
+        const uint32_t flags = has_restarted && !p->first ? DASIM_PEER_RESTARTED : 0;
         start_session(self, node, p->mine, its);
         close(self, node, -DASIM_ECONNRESET, flags);
         update_room(self, node);

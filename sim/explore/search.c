@@ -143,17 +143,30 @@ static void note_left_out(search *x, uint32_t first)
     }
 }
 
-/* The same steps. Time stops if it cannot pass before a timer expires which changes nothing. */
+/* Must the step happen before time passes, if it is possible? A message can also come later, unless
+ * its latency is fixed. */
+static bool is_due(const search *x, const origin *o)
+{
+    if (o->is_optional || (o->fate != FATE_ARRIVES && o->fate != FATE_FIRST)) {
+        return false;
+    }
+    const interval latency = x->options->latency[o->from * x->n + o->node].all;
+    return o->input >= INPUT_BOOT || latency.min == latency.max;
+}
+
+/* The same steps. Time stops if it cannot pass, and all that is due is a timer that changes
+ * nothing. */
 static void note_stopped_time(search *x, uint32_t first)
 {
     const step_block *b = x->steps.block;
-    bool repeats = false, passes = x->options->times.tick == 0;
-    for (uint32_t i = first; !passes && i < b->step_count; i++) {
+    bool repeats = false, goes_on = x->options->times.tick == 0;
+    for (uint32_t i = first; !goes_on && i < b->step_count; i++) {
         const found_step *s = &b->steps[i];
-        repeats |= input_is_timer(s->origin.input) && s->fingerprint == x->steps.row.before;
-        passes = input_is_time(s->origin.input);
+        const bool stays = s->fingerprint == x->steps.row.before;
+        repeats |= stays && input_is_timer(s->origin.input);
+        goes_on = input_is_time(s->origin.input) || (!stays && is_due(x, &s->origin));
     }
-    if (repeats && !passes) {
+    if (repeats && !goes_on) {
         node_steps_omit(x->steps.nodes, OMITS_STOPPED_TIME);
     }
 }

@@ -56,10 +56,12 @@ static uint64_t results_of(const metrics *m)
     return m->answers.of[RESPONSE_RESULT] + m->answers.early_results + m->answers.final_results;
 }
 
-/* If clients hang in a run without a `duration`, dasim decides when it ends. */
+/* If clients hang in a run without a `duration`, dasim decides when it ends. That does not
+ * matter if no message follows the last answer. */
 static bool answers_have_end(const metrics *m)
 {
-    return (m->worked_until >= 0 || m->clients_stopped_from > 0) &&
+    const bool ends_idle = m->duration >= 0 || m->sent == m->answers.sent_until_last;
+    return (m->worked_until >= 0 || (m->clients_stopped_from > 0 && ends_idle)) &&
            (m->duration >= 0 || !responses_are_stuck(m->responses));
 }
 

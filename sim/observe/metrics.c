@@ -392,6 +392,7 @@ static void on_response(metrics *m, const record *r)
     }
     const response_kind kind = responses_last_kind(m->responses);
     m->answers.last_at = r->at;
+    m->answers.sent_until_last = m->sent;
     m->answers.late_results += kind == RESPONSE_RESULT && m->duration >= 0 && r->at > m->duration;
     if (since < m->warm_up) {
         responses_note_early_answer(m->responses, r);

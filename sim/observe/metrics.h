@@ -44,9 +44,10 @@ typedef struct answer_counts {
     uint64_t delayed_results;    /* of those: see responses_note_early_request() */
     /* Of `sent`, by message_owner, as long as a message can belong to such a request. */
     uint64_t messages[OWNER_KINDS];
-    uint64_t final_results; /* of final reads, which have no response time */
-    uint64_t late_results;  /* of all these results: those after the `duration` */
-    int64_t last_at;        /* ns */
+    uint64_t final_results;   /* of final reads, which have no response time */
+    uint64_t late_results;    /* of all these results: those after the `duration` */
+    int64_t last_at;          /* ns */
+    uint64_t sent_until_last; /* `sent` at that time */
 } answer_counts;
 
 typedef struct metrics {

@@ -504,7 +504,7 @@ static void find_missing_choice(const script *s, const source *text, const sourc
     for (guint i = 0; s->out->missing_key == NULL && i < s->out->params->len; i++) {
         const scenario_param *p = &g_array_index(s->out->params, scenario_param, i);
         if (p->is_set && p->is_string &&
-            source_missing_choice(text, v, p->fallback, p->value, &key)) {
+            source_missing_choice(text, v, p->name, p->fallback, p->value, &key)) {
             char words[400], advice[96] = "";
             if (key.meant[0]) {
                 g_snprintf(advice, sizeof advice, "; did you mean '%s'?", key.meant);

@@ -60,6 +60,12 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
                 "{ key = 0, value = 0 }",
                 stack_component_name(&out->world, found.component).text);
     }
+    if (out->world.resources > 1 && out->world.stack_size == 1 &&
+        external_is_algorithm(out->world.stack[0].algorithm)) {
+        fail_at(L, h->head.line,
+                "`objects` and `resources` have no effect on request_clients; to test several keys "
+                "of a program, use memory.external with memory_clients");
+    }
     if (config->timeout > 0 && give_up_find(out->world.stack[found.component].algorithm) == 0) {
         fail_at(L, h->head.line,
                 "request_clients.timeout is only for programs (external), because a late answer "

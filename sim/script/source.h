@@ -140,10 +140,11 @@ typedef struct missing_key {
 /* The variable is a table { key = ... } that the source uses only as `variable.key`. Finds the
  * first key that it reads, that the table never gets, and that resembles one of its keys. */
 bool source_missing_key(const source *s, const source_variable *v, missing_key *found);
-/* The variable is a table { key = ... } of which the source reads `variable[...]`. It has the key
- * `usual`, but not `chosen`, which is nowhere in the source. `found` is this key. */
-bool source_missing_choice(const source *s, const source_variable *v, const char *usual,
-                           const char *chosen, missing_key *found);
+/* The variable is a table { key = ... } of which the source reads `variable[...]`, with this
+ * parameter as the key. It has the key `usual`, but not `chosen`, which is nowhere in the source.
+ * `found` is this key. */
+bool source_missing_choice(const source *s, const source_variable *v, const char *param,
+                           const char *usual, const char *chosen, missing_key *found);
 /* Finds the next one_of() from `*at` on that can have this name, and moves `*at` after it. `key` is
  * that of the table entry whose value it is; "": not known. */
 bool source_next_choice(const source *s, size_t *at, const char *name, char key[64]);

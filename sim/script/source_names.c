@@ -109,8 +109,33 @@ bool source_missing_key(const source *s, const source_variable *v, missing_key *
     return is_closed && has_found;
 }
 
-bool source_missing_choice(const source *s, const source_variable *v, const char *usual,
-                           const char *chosen, missing_key *found)
+/* Does `param("name"` follow this offset? */
+static bool calls_param(const source *s, size_t at, const char *name)
+{
+    source_token t;
+    return next_token(s, at, &t) && token_is(s, &t, "param") && next_token(s, t.at + t.size, &t) &&
+           token_is(s, &t, "(") && next_token(s, t.at + t.size, &t) && token_is_text(s, &t, name);
+}
+
+/* The same, or a variable that has this name or gets this parameter. */
+static bool is_param(const source *s, size_t at, const char *name)
+{
+    source_token first, t, last = {0};
+    char variable[64];
+    if (!next_token(s, at, &first) || !first.is_name) {
+        return false;
+    }
+    copy_name(s, &first, variable);
+    bool is = calls_param(s, at, name) || g_str_equal(variable, name);
+    for (size_t k = 0; !is && !source_is_spent(s) && next_token(s, k, &t); last = t) {
+        k = t.at + t.size;
+        is = token_is(s, &last, variable) && token_is(s, &t, "=") && calls_param(s, k, name);
+    }
+    return is;
+}
+
+bool source_missing_choice(const source *s, const source_variable *v, const char *param,
+                           const char *usual, const char *chosen, missing_key *found)
 {
     GPtrArray *keys = v->name[0] && strlen(chosen) < sizeof found->name ? keys_of(s, v) : NULL;
     if (keys == NULL) {
@@ -122,7 +147,8 @@ bool source_missing_choice(const source *s, const source_variable *v, const char
     for (size_t at = 0; can_miss && next_token(s, at, &t); last = t) {
         at = t.at + t.size;
         can_miss = !source_is_spent(s) && !token_is(s, &t, chosen) && !token_is_text(s, &t, chosen);
-        if (found->at == SOURCE_NOWHERE && token_is(s, &last, v->name) && token_is(s, &t, "[")) {
+        if (found->at == SOURCE_NOWHERE && token_is(s, &last, v->name) && token_is(s, &t, "[") &&
+            is_param(s, at, param)) {
             found->at = t.at;
         }
     }

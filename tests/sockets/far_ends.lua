@@ -173,6 +173,58 @@ end
 cases.half_open_until_a_write = half_open(function(p, s) return p:send(s, "x") end)
 cases.half_open_until_a_shutdown = half_open(function(p, s) return p:shutdown(s, "write") end)
 
+-- The server starts again, and connects from the port of the old connection to that of the client.
+cases.half_open_until_the_same_ports_connect = {
+  server = function(p)
+    if p:now() < 100 * ms then p:accept(listener(p, 80)); p:sleep("1h") end
+    local s = stream(p)
+    assert(p:bind(s, 80))
+    p:connect(s, 0, 5000)
+  end,
+  client = function(p)
+    local s = stream(p)
+    assert(p:bind(s, 5000) and p:connect(s, 1, 80))
+    expect_error("ECONNRESET", p:receive(s, 10, { timeout = "5s" }))
+  end,
+  faults = { at("50ms", crash(1, { lasts = "200ms" })) },
+  on_recover = true,
+}
+
+-- The answer to a write on a half-open connection is lost in a second crash.
+cases.half_open_twice = {
+  server = cases.half_open_until_a_write.server,
+  client = function(p)
+    local s = stream(p)
+    assert(p:connect(s, 1, 80))
+    p:sleep(1000 * ms - p:now())
+    assert(p:send(s, "x"))
+    expect_error("ECONNRESET", p:receive(s, 10, { timeout = "5s" }))
+  end,
+  faults = {
+    at("50ms", crash(1, { lasts = "200ms" })), at("1002ms", crash(1, { lasts = "10ms" })),
+    drop("SEGMENT", nth(1), { from = 1, since = "1s" }),
+  },
+  on_recover = true,
+}
+
+-- TCP would keep the idle connection, and close it later. So it must not stay half-open.
+cases.reset_after_giving_up = {
+  server = function(p)
+    p:accept(listener(p, 80))
+    p:sleep("100ms")
+    expect_error("ETIMEDOUT", p:connect(stream(p), 0, 81))
+    p:sleep(30000 * ms - p:now())
+    expect_error("ECONNREFUSED", p:connect(stream(p), 0, 81))
+  end,
+  client = function(p)
+    local s = stream(p)
+    assert(p:connect(s, 1, 80))
+    expect_error("ECONNRESET", p:receive(s, 10, { timeout = "35s" }))
+  end,
+  faults = { at("50ms", partition({ 0 }, { lasts = "29s" })) },
+  duration = "40s",
+}
+
 -- A frame from before the crash arrives late, and has the number that the client expects next.
 cases.late_frame = {
   server = function(p)

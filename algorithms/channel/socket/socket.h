@@ -67,6 +67,7 @@ typedef struct socket {
     uint8_t silence;            /* CONNECTING: that of its node, when it began or last heard it */
     bool keeps_port;            /* BIND has named its port, which stays in use after a connection */
     bool is_disconnecting;      /* SHUTDOWN came while it was `fresh` and CLOSED: no more CONNECT */
+    bool awaits_reset;          /* it is half-open, and has sent a frame since then */
     uint32_t rank;              /* of the sockets of a port, the one bound last has the highest */
     int64_t probed;             /* CONNECTING: ns for which it has sent probes */
     /* Within a node, bytes that are read no longer count here, so that states repeat. */
@@ -248,9 +249,9 @@ void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes
 /* The other end of an INTERNET stream no longer exists. */
 void stream_lose(socket *s, uint32_t error);
 /* The transport has lost frames to or from the node. If that node has begun a new session, for
- * example after a crash, a request for a connection is repeated, as in TCP. `is_acknowledged`: see
- * DASIM_FRAMES_ACKNOWLEDGED; then the streams become half-open. */
-void streams_end_session(dasim_node *self, uint32_t node, uint32_t error, bool is_acknowledged);
+ * example after a crash, a request for a connection is repeated, as in TCP. `has_restarted`: see
+ * DASIM_PEER_RESTARTED; then the streams become half-open. */
+void streams_end_session(dasim_node *self, uint32_t node, uint32_t error, bool has_restarted);
 /* A frame of a stream has come from the node, or its session has ended: sends the requests for
  * connections that were held back. */
 void streams_hear(dasim_node *self, uint32_t node);

@@ -16,6 +16,11 @@ void frame_send(dasim_node *self, uint32_t node, const frame *f, const void *byt
         on_frame(self, node, f, bytes, size);
         return;
     }
+    /* TCP would repeat the frame until it gets a RESET, but the transport acknowledges it. */
+    socket *half_open = f->to == GONE && f->kind < PACKET ? socket_find(self, f->from) : NULL;
+    if (half_open) {
+        half_open->awaits_reset = true;
+    }
     dasim_call c = {.process = node, .descriptor = -1, .flags = f->kind >= PACKET};
     uint32_t *allowed = socket_allowed(self, node);
     *allowed -= *allowed > 0 && f->kind < PACKET;
@@ -47,16 +52,9 @@ void stream_lose(socket *s, uint32_t error)
     }
 }
 
-/* A reader on another node sends WINDOW after half a buffer. So this is true, without any further
- * frame, if it has read everything. */
-static bool has_wide_window(const dasim_node *self, const socket *s)
-{
-    return socket_has_much_room(self, s, socket_room(self) - (uint32_t)(s->limit - s->sent));
-}
-
-/* As in TCP, an end that has nothing to send does not notice that the other one is gone. If frames
- * were in flight, it is not known whose they were. */
-void streams_end_session(dasim_node *self, uint32_t node, uint32_t error, bool is_acknowledged)
+/* As in TCP, an end that has nothing to send does not notice that the other one is gone. But frames
+ * in flight can be those of any stream, and a node that gives up also ends streams that TCP keeps. */
+void streams_end_session(dasim_node *self, uint32_t node, uint32_t error, bool has_restarted)
 {
     uint32_t resets = 0;
     for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
@@ -68,7 +66,7 @@ void streams_end_session(dasim_node *self, uint32_t node, uint32_t error, bool i
         if (s->phase == CONNECTING && error == DASIM_ECONNRESET) {
             s->silence = HEARD;
             send_frame(self, s, OPEN, s->advertised);
-        } else if (s->phase == CONNECTED && is_acknowledged && has_wide_window(self, s)) {
+        } else if (s->phase == CONNECTED && has_restarted) {
             s->remote = GONE;
         } else {
             resets += s->phase == CONNECTED;
@@ -151,8 +149,21 @@ static socket *admit(dasim_node *self, const socket *l, uint32_t node, uint32_t 
     return s;
 }
 
+/* A request between the same ports ends a half-open stream (RFC 793, figure 10). An ephemeral port
+ * does not count: a node begins with the same one after each crash, but Linux would not. */
+static void reset_half_open(dasim_node *self, uint32_t node, const frame *f)
+{
+    for (uint32_t i = 0; f->port < EPHEMERAL && i < self->params[SOCKETS]; i++) {
+        socket *s = &socket_state(self)->sockets[i];
+        if (s->remote == GONE && s->node == node && s->far == f->port && s->port == f->to) {
+            stream_lose(s, DASIM_ECONNRESET);
+        }
+    }
+}
+
 static void on_open(dasim_node *self, uint32_t node, const frame *f)
 {
+    reset_half_open(self, node, f);
     const socket *l = port_find(self, DASIM_SOCKET_STREAM, f->to, LISTENING);
     const socket *s = l ? admit(self, l, node, f->port, f->from, f->value) : NULL;
     if (l && s == NULL) {
@@ -308,7 +319,7 @@ static void forget_connection(dasim_node *self, socket *s)
     port_release(s);
     s->shut = 0;
     s->ended = false;
-    s->has_reported_end = false;
+    s->has_reported_end = s->awaits_reset = false;
     s->first = s->used = 0;
     s->sent = s->limit = s->taken = 0;
     s->advertised = socket_room(self);
@@ -531,6 +542,13 @@ uint32_t stream_room(dasim_node *self, const socket *s)
     return lesser(s->limit - s->sent, frames * DATA_MAX);
 }
 
+/* A reader on another node sends WINDOW after half a buffer. So this is true, without any further
+ * frame, if it has read everything. */
+static bool has_wide_window(const dasim_node *self, const socket *s)
+{
+    return socket_has_much_room(self, s, socket_room(self) - (uint32_t)(s->limit - s->sent));
+}
+
 /* One frame is enough: the transport makes room for more, whether a process reads or not.
  * A full UNIX stream stays full after SHUTDOWN, until the other end reads or is closed. */
 bool stream_is_writable(dasim_node *self, const socket *s)
@@ -635,9 +653,10 @@ int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s)
  * probes limit to `connect_timeout`. */
 static bool is_stalled(const dasim_node *self, const socket *s)
 {
-    bool needs_room = s->phase == CONNECTED && !(s->shut & OUTPUT) && !has_wide_window(self, s);
+    const bool needs_room = !(s->shut & OUTPUT) && !has_wide_window(self, s);
     return s->type == DASIM_SOCKET_STREAM &&
-           (s->phase == CONNECTING || (needs_room && s->node != self->id));
+           (s->phase == CONNECTING ||
+            (s->phase == CONNECTED && s->node != self->id && (needs_room || s->awaits_reset)));
 }
 
 /* It does not matter whether a call waits: a process can also try again and again. */

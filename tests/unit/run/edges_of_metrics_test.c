@@ -258,3 +258,19 @@ Test (edges_of_metrics, a_leader_counts_if_its_election_outlasts_warm_up_and_dur
     cr_expect_eq(o.result->metrics->leaders, 1);
     outcome_clear(&o);
 }
+
+/* Otherwise the messages of the idle wait for the paused client would count. */
+Test (edges_of_metrics, answers_have_no_cost_if_a_paused_client_never_finishes) {
+    const char *text =
+        "return scenario { nodes = 3, run = algorithm { name = 'a', messages = { G = {} }, "
+        "requests = { ADD = { value = 0 }, READ = {} }, answers = { ADD = 'ADD_OK', READ = "
+        "'READ_OK' }, indications = { ADD_OK = {}, READ_OK = { value = 0 } }, "
+        "on_boot = function(me) me:arm('g', '100ms') end, on_message = { G = function() end }, "
+        "on_timer = { g = function(me) me:broadcast('G') me:arm('g', '100ms') end }, "
+        "on_request = { ADD = function(me) me:indicate('ADD_OK') end, "
+        "READ = function(me) me:indicate('READ_OK') end } } {}, "
+        "workload = request_clients { think = '100ms', requests = 10 }, "
+        "faults = { at('350ms', pause(2)) } }";
+    cr_expect_eq(metric_of(text, 1, "answers_per_second"), 23000);
+    cr_expect_eq(metric_of(text, 1, "messages_per_answer"), -1);
+}
