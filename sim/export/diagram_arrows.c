@@ -113,7 +113,8 @@ static int64_t limit_lost_width(const drawing *d, const message_arrow *message, 
 
 /* A message that does not arrive ends halfway between two nodes: just before the end of the link
  * that has lost it, just after its sender if it is in flight at the end. A message that is lost on
- * its way ends at that time. Others are as steep as a usual message. */
+ * its way ends at that time. Others are as steep as a usual message, but one in flight goes on until
+ * the end. */
 static segment path_of(const drawing *d, const message_arrow *message)
 {
     route_hop link = message->lost_on;
@@ -137,6 +138,8 @@ static segment path_of(const drawing *d, const message_arrow *message)
             path.x2 = path.x1 + dx * part / distance;
             if (message->fate == MESSAGE_LOST) { /* cut() would move its cross to another height */
                 path.x2 = MAX(path.x1, MIN(path.x2, d->out->width - 2 * CROSS_SIZE));
+            } else {
+                path.x2 = MAX(path.x2, diagram_x(d, d->last));
             }
         }
     }
