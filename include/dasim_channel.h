@@ -325,7 +325,7 @@ enum { DASIM_ERRORS(DASIM_ERROR_CONSTANT) };
 /* `flags` of OUTPUT: send the frame as a plain message, which the links can lose, duplicate and
  * reorder. */
 enum { DASIM_FRAME_UNRELIABLE = 1 };
-/* `flags` of CLOSE: the other node has crashed and started again, and had acknowledged all frames. */
+/* `flags` of CLOSE: the other node has restarted, and had acknowledged all frames. */
 enum { DASIM_PEER_RESTARTED = 1 };
 
 #endif

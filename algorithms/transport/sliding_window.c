@@ -18,10 +18,10 @@
  * never be measured.
  *
  * Two nodes share a session. It is identified by two numbers, one from each node; each number is
- * larger than all that its node has used for the other one, even before a crash. Every frame carries both
- * numbers, and a node discards frames of other sessions, however late they arrive. A node that has
- * crashed or given up starts a new session. The other node detects this, and both forget the frames
- * in flight.
+ * larger than all that its node has used for the other one, even before a crash. Every frame
+ * carries both numbers, and a node discards frames of other sessions, however late they arrive. A
+ * node that has crashed or given up starts a new session. The other node detects this, and both
+ * forget the frames in flight.
  *
  * Cost:     2 messages per frame if isolated; 1 for an unreliable frame; 2 more for the first
  *           contact of two nodes.
@@ -349,8 +349,8 @@ static void update_room(dasim_node *self, uint32_t node)
 
 /* ---- sessions */
 
-/* A node that gives up adds 1 to its number. After a crash, it adds at least this much, so the other
- * node can tell these two cases apart. */
+/* A node that gives up adds 1 to its number. After a crash, it adds at least this much, so the
+ * other node can tell these two cases apart. */
 enum { RESTART_GAP = 1 << 16 };
 
 /* Returns a number that is larger than all before, and not 0. Thanks to the clock, this is also

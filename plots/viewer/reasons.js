@@ -177,6 +177,12 @@ function isInvolved(run, scene, m) {
     return nodes.length < 2 || followsFrom((i) => nodes.includes(run.node[i]));
 }
 
+/* The violation is about accesses of several nodes, and none of these nodes has led to one of the messages. */
+function areOfBystanders(run, scene, messages) {
+    return scene.nodes.length >= 2 && scene.operations.some((i) => i >= 0 && serviceOf(run, i) === 'memory') &&
+        !messages.some((m) => stepsTo(run, run.messageSend[m]).some((i) => scene.nodes.includes(run.node[i])));
+}
+
 /* Has the node that the message concerns lost its state after the message had arrived or been lost? That node is the
  * receiver, or the sender if nothing that the receiver did afterwards is in the causal past. */
 function isForgotten(run, scene, m) {
@@ -436,7 +442,7 @@ function oddMessages(run, scene) {
         const outOfOrder = isAwaited ? OUT_OF_ORDER + (run.what[run.whatOf[sent]].label === 'MARKER') : 0;
         if (by >= 0) {
             const isUnseen = !scene.isLasting && run.messageEnd[by] > scene.reach[to];
-            const more = outOfOrder + 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : isUnseen ? FORGOTTEN : 0);
+            const more = outOfOrder + 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : isUnseen || areOfBystanders(run, scene, [m, by]) ? FORGOTTEN : 0);
             found.push({ kind: 'overtaken', m, by, index: end, weight: WEIGHTS.overtaken + more, at: run.at[end] });
         } else if (isOver && !isDelayed(run, m, latency) && missedTimeout(run, scene, m) !== undefined) {
             add('afterTimeout');

@@ -113,8 +113,8 @@ static int64_t limit_lost_width(const drawing *d, const message_arrow *message, 
 
 /* A message that does not arrive ends halfway between two nodes: just before the end of the link
  * that has lost it, just after its sender if it is in flight at the end. A message that is lost on
- * its way ends at that time. Others are as steep as a usual message, but one in flight goes on until
- * the end. */
+ * its way ends at that time. Others are as steep as a usual message, but one in flight goes on
+ * until the end. */
 static segment path_of(const drawing *d, const message_arrow *message)
 {
     route_hop link = message->lost_on;

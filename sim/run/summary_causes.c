@@ -166,14 +166,17 @@ static char *words_of_conditions(const scenario *s, const run_result *r, uint32_
     return g_string_free(g_string_append(text, count > 1 ? " name" : " names"), FALSE);
 }
 
-/* The same for a wait after a crash, which the reason of the verdict already names. A disk that
- * still fails explains the wait better. */
+/* The same for a wait after a crash, which the reason of the verdict already names. If all nodes
+ * are up again, a disk that still fails explains the wait better. */
 static void put_unsurvived_crash(page *p, const scenario *s, const run_result *r)
 {
+    bool all_are_up = true, disk_fails = false;
     for (uint32_t node = 0; node < s->world.nodes; node++) {
-        if (world_is_up(r->world, node) && world_disk_refuses(r->world, node)) {
-            return;
-        }
+        all_are_up &= world_is_up(r->world, node);
+        disk_fails |= world_disk_refuses(r->world, node);
+    }
+    if (all_are_up && disk_fails) {
+        return;
     }
     for (uint32_t i = s->world.stack_size; r->breaches && i-- > 0;) {
         record crash;

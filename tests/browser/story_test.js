@@ -90,6 +90,7 @@ const CAUSES = {
     copy_and_suspicion: /node 0 was paused from 32\.2/,
     old_crash_and_suspicion: /Before that, node 1 began to suspect node 0 at 15\.2 s/,
     old_crash_of_suspect: /Before that, node 1 began to suspect node 0 at 15\.2 s/,
+    overtaking_bystander: /Before that, (the )?UPDATE .*(from|that) node 0 /,
     cut_deadlock: /wait for each other(?! forever)/,
     own_detector: /^Node 1 suspects node 0\. Before that, PING .* was lost at 20\.0 ms/,
     unsynced_writes: /recovered at 16\.0 ms \(this crash can lose unsynced writes\)\.$/,

@@ -1,5 +1,6 @@
 /* A memory with one page that moves to each node that uses it. Node 0 is the manager, and node 1 is
- * the first owner. With -DTICK, a timer never ends; with -DBOUNCES, a request is forwarded for ever. */
+ * the first owner. With -DTICK, a timer never ends; with -DBOUNCES, a request is forwarded for
+ * ever. */
 #include <dasim.h>
 
 enum { ASK, FORWARD, PAGE };

@@ -1,7 +1,7 @@
 -- Nodes that never stop do not hide that a final read is missing.
--- explore | 3 | exact_sum +not checked: in some runs, no node has completed a read
--- explore --set random=true | 3 | exact_sum +not checked: in some runs, no node has completed a read
--- explore --set period=200us | 3 | exact_sum +not checked: in some runs, no node has completed a read
+-- explore | 3 | exact_sum +not checked: .*no node has completed a read
+-- explore --set random=true | 3 | exact_sum +not checked: .*no node has completed a read
+-- explore --set period=200us | 3 | exact_sum +not checked: .*no node has completed a read
 -- explore --set period=200us --set duration=1h | 3 | not checked: .*too many events
 -- explore --set reads=true --set random=true | 0 | exact_sum +holds in all runs
 -- explore --set reads=true --set period=200us | 0 | exact_sum +holds in all runs

@@ -152,7 +152,7 @@ cases.returned = {
   faults = { at("50ms", crash(1, { lasts = "200ms" })) },
 }
 
--- A connection that sends nothing stays half-open, also if the node that has crashed connects again.
+-- A connection that sends nothing stays half-open, also if the restarted node connects again.
 local function half_open(ends_it)
   return {
     server = function(p)
@@ -185,6 +185,20 @@ cases.half_open_until_the_same_ports_connect = {
     local s = stream(p)
     assert(p:bind(s, 5000) and p:connect(s, 1, 80))
     expect_error("ECONNRESET", p:receive(s, 10, { timeout = "5s" }))
+  end,
+  faults = { at("50ms", crash(1, { lasts = "200ms" })) },
+  on_recover = true,
+}
+
+-- Only the first of many writes on a half-open connection needs an answer.
+cases.half_open_with_many_writes = {
+  server = cases.half_open_until_a_write.server,
+  client = function(p)
+    local s = stream(p)
+    assert(p:connect(s, 1, 80))
+    p:sleep("1s")
+    for _ = 1, 100 do assert(p:send(s, "x")) end -- more than the window of the transport
+    expect_error("ECONNRESET", p:receive(s, 10, { timeout = "1s" }))
   end,
   faults = { at("50ms", crash(1, { lasts = "200ms" })) },
   on_recover = true,

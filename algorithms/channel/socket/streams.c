@@ -18,6 +18,9 @@ void frame_send(dasim_node *self, uint32_t node, const frame *f, const void *byt
     }
     /* TCP would repeat the frame until it gets a RESET, but the transport acknowledges it. */
     socket *half_open = f->to == GONE && f->kind < PACKET ? socket_find(self, f->from) : NULL;
+    if (half_open && half_open->awaits_reset && f->kind != WINDOW) {
+        return; /* the answers to many frames would fill the pool of the other node */
+    }
     if (half_open) {
         half_open->awaits_reset = true;
     }
@@ -53,7 +56,8 @@ void stream_lose(socket *s, uint32_t error)
 }
 
 /* As in TCP, an end that has nothing to send does not notice that the other one is gone. But frames
- * in flight can be those of any stream, and a node that gives up also ends streams that TCP keeps. */
+ * in flight can be those of any stream, and a node that gives up also ends streams that TCP
+ * keeps. */
 void streams_end_session(dasim_node *self, uint32_t node, uint32_t error, bool has_restarted)
 {
     uint32_t resets = 0;

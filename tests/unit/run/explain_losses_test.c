@@ -561,4 +561,6 @@ Test (explain_losses, a_crash_is_not_blamed_while_a_disk_is_full) {
                                                 "at('300ms', disk(0, { full = true }))");
     expect_words(text, "node 0 still cannot write to its disk", true);
     expect_words(text, "survives crashes only under the conditions", false);
+    expect_words(ON_RAFT("{ 0 }", "at('300ms', crash(1), crash(2), disk(0, { full = true }))"),
+                 "survives crashes only under the conditions", true);
 }
