@@ -150,8 +150,11 @@ static bool is_due(const search *x, const origin *o)
     if (o->is_optional || (o->fate != FATE_ARRIVES && o->fate != FATE_FIRST)) {
         return false;
     }
+    if (o->input >= INPUT_BOOT) { /* no message */
+        return true;
+    }
     const interval latency = x->options->latency[o->from * x->n + o->node].all;
-    return o->input >= INPUT_BOOT || latency.min == latency.max;
+    return latency.min == latency.max;
 }
 
 /* The same steps. Time stops if it cannot pass, and all that is due is a timer that changes
