@@ -202,6 +202,36 @@ static diagram_style style_of(const drawing *d, const message_arrow *message)
     return DIAGRAM_MESSAGE + (d->types[0] ? type : 0);
 }
 
+/* If colours replace the names, an arrow must not cover one of another type that takes the same way
+ * at the same time. So it moves to the right, by one step for each such type before it. */
+static segment path_beside_others(const drawing *d, guint index)
+{
+    enum { STEP = 25, STEPS_MAX = 3 };
+    const message_arrow *message = arrow_at(d, index);
+    segment path = g_array_index(d->segments, segment, index);
+    guint first = index;
+    while (d->types[0] && first > 0 && arrow_at(d, first - 1)->from == message->from) {
+        first--;
+    }
+    uint64_t before = 0; /* a bit for each style */
+    for (guint i = first; i < index; i++) {
+        const message_arrow *other = arrow_at(d, i);
+        const bool both_arrive = other->fate == MESSAGE_ARRIVED && message->fate == MESSAGE_ARRIVED;
+        if (other->sender != message->sender || other->receiver != message->receiver ||
+            (both_arrive && other->to != message->to)) {
+            continue;
+        }
+        if (style_of(d, other) == style_of(d, message)) {
+            break;
+        }
+        before |= UINT64_C(1) << style_of(d, other);
+    }
+    const int64_t shift = STEP * MIN(__builtin_popcountll(before), STEPS_MAX);
+    path.x1 += shift;
+    path.x2 += shift;
+    return path;
+}
+
 void diagram_draw_arrows(drawing *d)
 {
     for (guint i = 0; i < d->picture->arrows->len; i++) {
@@ -209,7 +239,7 @@ void diagram_draw_arrows(drawing *d)
             continue;
         }
         diagram_style style = style_of(d, arrow_at(d, i));
-        const segment *path = &g_array_index(d->segments, segment, i);
+        const segment beside = path_beside_others(d, i), *path = &beside;
         diagram_line(d, style, path);
         if (style == DIAGRAM_LOST) {
             diagram_cross(d, path->x2, path->y2);
@@ -277,8 +307,8 @@ static bool write_label(drawing *d, guint index, bool is_bad, const char *text, 
     return true;
 }
 
-/* The label of a late message has its delay, too, if there is much room. */
-static void name_arrow(drawing *d, guint index)
+/* The label of a late message has its delay, too, if there is much room. False: there is none. */
+static bool name_arrow(drawing *d, guint index)
 {
     const message_arrow *message = arrow_at(d, index);
     GString *label = g_string_new(NULL);
@@ -291,10 +321,9 @@ static void name_arrow(drawing *d, guint index)
         is_written = write_label(d, index, true, label->str, 1);
         g_string_truncate(label, length);
     }
-    if (!is_written && !write_label(d, index, is_bad, label->str, CROSSINGS_MAX)) {
-        d->unnamed++;
-    }
+    is_written = is_written || write_label(d, index, is_bad, label->str, CROSSINGS_MAX);
     g_string_free(label, TRUE);
+    return is_written;
 }
 
 /* The first types of messages get colours of their own, the others share the last colour. */
@@ -322,15 +351,17 @@ static void choose_types(drawing *d)
 
 void diagram_name_arrows(drawing *d)
 {
-    guint before = d->out->texts->len;
+    guint before = d->out->texts->len, without_room = 0;
     for (int late = 1; late >= 0; late--) { /* labels of late messages get the best places */
         for (guint i = 0; i < d->picture->arrows->len; i++) {
-            if (arrow_at(d, i)->is_late == late && !arrow_at(d, i)->is_merged) {
-                name_arrow(d, i);
+            if (arrow_at(d, i)->is_late == late && !arrow_at(d, i)->is_merged &&
+                !name_arrow(d, i)) {
+                without_room++;
+                d->unnamed += !is_point(arrow_at(d, i)); /* the legend counts what one can see */
             }
         }
     }
-    if (d->unnamed * 2 > d->out->texts->len - before) { /* a few names would only confuse */
+    if (without_room * 2 > d->out->texts->len - before) { /* a few names would only confuse */
         g_array_set_size(d->out->texts, before);
         d->unnamed = 0;
         choose_types(d);

@@ -292,6 +292,7 @@ static finding find_at_end(own_check *c, const world *w, run_end end)
                                !of->script->searched && end.settled;
         return (finding){
             .verdict = VERDICT_HOLDS,
+            .is_empty = is_unused,
             .reason = g_strdup(
                 is_unused
                     ? "checked only at the end of the run, because its `at` has matched no record"

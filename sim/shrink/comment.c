@@ -78,10 +78,17 @@ static char *reason_in_new_file(const trial *t)
 
 char *comment_on_further(const trial *t)
 {
-    return t->further ? g_strdup_printf("the small scenario also violates %s, which holds in the "
-                                        "original run; this violation can remain after a repair",
-                                        t->further)
-                      : NULL;
+    if (t->further_count > 1) {
+        return g_strdup_printf("the small scenario also violates %s and %" PRIu32
+                               " more, which hold in "
+                               "the original run; these violations can remain after a repair",
+                               t->further, t->further_count - 1);
+    }
+    return t->further_count == 1
+               ? g_strdup_printf("the small scenario also violates %s, which holds in the "
+                                 "original run; this violation can remain after a repair",
+                                 t->further)
+               : NULL;
 }
 
 /* Every summary of the file repeats these words, also after a repair. So they name the past. */

@@ -180,16 +180,18 @@ static void learn_what_holds(trial *t, const run_result *result)
     }
 }
 
-static const char *further_violation(const trial *t, const run_result *result)
+static void keep_further_violations(trial *t, const run_result *result)
 {
-    const char *name = NULL;
-    for (guint i = 0; i < result->verdicts->len && name == NULL; i++) {
+    t->further_count = 0;
+    for (guint i = 0; i < result->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(result->verdicts, run_verdict, i);
-        if (v->finding.verdict == VERDICT_VIOLATED && !v->as_expected) {
-            name = g_hash_table_lookup(t->holding, v->property->name);
+        const char *name = v->finding.verdict == VERDICT_VIOLATED && !v->as_expected
+                               ? g_hash_table_lookup(t->holding, v->property->name)
+                               : NULL;
+        if (name && t->further_count++ == 0) {
+            t->further = name;
         }
     }
-    return name;
 }
 
 static void take(trial *t, const run_result *result, const run_verdict *v)
@@ -203,7 +205,7 @@ static void take(trial *t, const run_result *result, const run_verdict *v)
     t->is_final = v && v->finding.is_final;
     t->expected = v ? v->expected : EXPECT_HOLDS;
     t->nodes = world_nodes(result->world);
-    t->further = further_violation(t, result);
+    keep_further_violations(t, result);
     count_requests(t, result);
     t->acts = faults_acts(result->session->faults);
     g_clear_pointer(&t->permanent, g_array_unref);

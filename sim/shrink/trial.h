@@ -72,7 +72,8 @@ typedef struct trial {
     int requests;        /* in its `faults`, less the missed ones */
     int missed_requests; /* that no node has received, for example because it was down */
     act_count acts;
-    /* An unexpected violation of a property that holds in the first run; NULL: none. */
+    /* Unexpected violations of properties that hold in the first run, and the first of them. */
+    uint32_t further_count;
     const char *further;
 
     bool hangs; /* the last draft does not have the failure, but a process waits for ever */

@@ -340,6 +340,8 @@ Test (explain_mistakes, a_property_whose_moment_never_comes_says_so) {
     expect_words("property('p', 'x', function(run) if #run.GRANTED > 99 then return 'no' end end, "
                  "{ at = 'crash' }) " LOCK("coordinator {}", ""),
                  words, true);
+    expect_words("property('p', 'x', function() end, { at = 'crash' }) " LOCK("coordinator {}", ""),
+                 "\"never_tested\":true", true);
     expect_words("property('p', 'x', function(run) if #run.GRANTED > 99 then return 'no' end end, "
                  "{ at = 'GRANTED' }) " LOCK("coordinator {}", ""),
                  words, false);
