@@ -9,7 +9,9 @@ set xtics step format sprintf('%%.%df', decimals(step))
 set rmargin at screen 1 - label_width / 2 # for the last label
 set style fill solid 0.18 noborder
 stats flight every ::1 using 3 nooutput
+is_instant = STATS_records == 1 # a run that ends at its start has no steps to draw
 if (STATS_max <= 10) set ytics 1
 set yrange [0:STATS_max > 0 ? STATS_max * 1.05 : 1]
 plot flight every ::1 using ($2 * scale):3 with fillsteps linecolor rgb colour(1), \
-    flight every ::1 using ($2 * scale):3 with steps linewidth thick(1.3) linecolor rgb colour(1)
+    flight every ::1 using ($2 * scale):3 with steps linewidth thick(1.3) linecolor rgb colour(1), \
+    flight every ::1 using ($2 * scale):(is_instant ? $3 : NaN) with points pointtype 7 linecolor rgb colour(1)
