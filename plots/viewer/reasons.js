@@ -996,7 +996,7 @@ function reasonText(run, reason, violation) {
     case 'pause': return `node ${fault.node} was paused ${fault.lasts ? `from ${formatDuration(fault.fromAt)} on` : `from ${formatDuration(fault.fromAt)} to ${formatDuration(fault.toAt)}`}`;
     case 'partition': return `the network was split ${at} into ${groupsInWords(run, fault.groups)}`;
     case 'cut': return `${cutLinksInWords(run, fault)} ${at}`;
-    case 'suspicion': return `node ${run.node[reason.index]} began to suspect node ${reason.peer} ${at}, although node ${reason.peer} had not crashed`;
+    case 'suspicion': return `node ${run.node[reason.index]} began to suspect node ${reason.peer} ${at}, although node ${reason.peer} was up`;
     case 'kill': return `${bodyOf(run, reason.index).replace(/: killed by (SIG[A-Z]+)$/, ' was killed by $1')} ${at}`;
     case 'sync': return `a sync of the disk of node ${run.node[reason.index]} failed ${at}`;
     case 'clock': return clockReason(run, reason, violation);

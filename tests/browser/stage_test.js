@@ -84,7 +84,7 @@ function unrelatedMessagesAreNoReasons() {
         processes = { process(0, function(p) p:lock(0) p:sleep("50ms") p:unlock(0) end), process(1, function(p) p:sleep("30500us") p:lock(0) p:unlock(0) end),
             process(2, function(p) p:sleep("29ms") p:lock(0) p:unlock(0) end) }`);
     const explanation = viewer.explain(run, run.violations.find(({ property }) => property === 'mutual_exclusion'));
-    claim(/^node 2 began to suspect node 0 at .*, although node 0 had not crashed$/.test(explanation.before), 'a wrong suspicion explains two holders', explanation.before);
+    claim(/^node 2 began to suspect node 0 at .*, although node 0 was up$/.test(explanation.before), 'a wrong suspicion explains two holders', explanation.before);
     equal(explanation.reasons.filter(({ text }) => text.includes('from node 1')), [], 'the request of a third node does not');
 }
 
