@@ -25,6 +25,7 @@ enum { DIAGRAM_TEXT_SIZE = 110 };
 /* In the order in which they are drawn: later shapes cover earlier ones. */
 typedef enum diagram_style {
     DIAGRAM_PARTITIONED, /* also a cut */
+    DIAGRAM_REGROUPED,   /* the line at which another partition replaces a partition */
     DIAGRAM_GRID,
     DIAGRAM_LANE,
     DIAGRAM_CONFLICT, /* two nodes hold the same resource */
@@ -42,11 +43,18 @@ typedef enum diagram_style {
     DIAGRAM_SECOND_TYPE, /* of messages, if there is no room for their names */
     DIAGRAM_THIRD_TYPE,
     DIAGRAM_FOURTH_TYPE,
+    DIAGRAM_FIFTH_TYPE,
+    DIAGRAM_SIXTH_TYPE,
+    DIAGRAM_SEVENTH_TYPE,
+    DIAGRAM_LAST_TYPE,
     DIAGRAM_IN_FLIGHT,
     DIAGRAM_LOST,
     DIAGRAM_LATE,
-    DIAGRAM_CROSS,   /* the end of a lost message */
-    DIAGRAM_INSTANT, /* a read, a write, or a step of a clock */
+    DIAGRAM_CROSS,       /* the end of a lost message */
+    DIAGRAM_DUPLICATE,   /* a square on a duplicate, if there is no room for names */
+    DIAGRAM_LEADER_LINE, /* from a label to its arrow, if other arrows are near */
+    DIAGRAM_LEADER_DOT,  /* its end on the arrow */
+    DIAGRAM_INSTANT,     /* a read, a write, or a step of a clock */
     DIAGRAM_STYLES
 } diagram_style;
 

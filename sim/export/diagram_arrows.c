@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-enum { LATE_FACTOR = 5, CROSS_SIZE = 40, SQUARE_SIZE = 45 };
+enum { LATE_FACTOR = 5, CROSS_SIZE = 40, SQUARE_SIZE = 45, COPY_SIZE = 30 };
 
 static const message_arrow *arrow_at(const drawing *d, guint index)
 {
@@ -186,20 +186,26 @@ void diagram_cross(const drawing *d, int64_t x, int64_t y)
     diagram_line(d, DIAGRAM_CROSS, &(segment){b.left, b.bottom, b.right, b.top});
 }
 
-static diagram_style style_of(const drawing *d, const message_arrow *message)
+/* Its index in d->types; else that of the first free place, or of the last place. */
+static size_t find_type(const drawing *d, const char *name)
 {
     size_t type = 0;
+    while (type + 1 < G_N_ELEMENTS(d->types) && d->types[type] &&
+           strcmp(d->types[type], name) != 0) {
+        type++;
+    }
+    return type;
+}
+
+static diagram_style style_of(const drawing *d, const message_arrow *message)
+{
     if (message->is_late) {
         return DIAGRAM_LATE;
     }
     if (message->fate != MESSAGE_ARRIVED) {
         return message->fate == MESSAGE_LOST ? DIAGRAM_LOST : DIAGRAM_IN_FLIGHT;
     }
-    while (type + 1 < G_N_ELEMENTS(d->types) && d->types[type] &&
-           strcmp(d->types[type], message->name) != 0) {
-        type++;
-    }
-    return DIAGRAM_MESSAGE + (d->types[0] ? type : 0);
+    return DIAGRAM_MESSAGE + find_type(d, message->name);
 }
 
 /* If colours replace the names, an arrow must not cover one of another type that takes the same way
@@ -249,6 +255,12 @@ void diagram_draw_arrows(drawing *d)
             const box mark = mark_of_change(path);
             diagram_rectangle(d, DIAGRAM_MARK, &mark);
             d->needs_legend[DIAGRAM_MARK] = true;
+        }
+        if (d->types[0] && arrow_at(d, i)->is_duplicate) {
+            const box mark =
+                square_around((path->x1 + path->x2) / 2, (path->y1 + path->y2) / 2, COPY_SIZE);
+            diagram_rectangle(d, DIAGRAM_DUPLICATE, &mark);
+            d->needs_legend[DIAGRAM_DUPLICATE] = true;
         }
     }
 }
@@ -329,40 +341,40 @@ static bool name_arrow(drawing *d, guint index)
 /* The first types of messages get colours of their own, the others share the last colour. */
 static void choose_types(drawing *d)
 {
-    size_t count = 0;
     for (guint i = 0; i < d->picture->arrows->len; i++) {
-        if (is_point(arrow_at(d, i))) {
-            continue;
-        }
-        const char *name = arrow_at(d, i)->name;
-        size_t type = 0;
-        while (type < count && strcmp(d->types[type], name) != 0) {
-            type++;
-        }
-        if (type == count && count == G_N_ELEMENTS(d->types)) {
-            d->types[count - 1] = "other message";
-            return;
-        }
-        if (type == count) {
-            d->types[count++] = name;
+        const message_arrow *message = arrow_at(d, i);
+        if (message->fate == MESSAGE_ARRIVED && !message->is_late && !is_point(message)) {
+            const char **type = &d->types[find_type(d, message->name)];
+            *type = *type && strcmp(*type, message->name) != 0 ? "other message" : message->name;
         }
     }
 }
 
-void diagram_name_arrows(drawing *d)
+/* Names the late messages, or the others. Returns the number of those for which there is no room. */
+static guint name_arrows(drawing *d, bool are_late)
 {
-    guint before = d->out->texts->len, without_room = 0;
-    for (int late = 1; late >= 0; late--) { /* labels of late messages get the best places */
-        for (guint i = 0; i < d->picture->arrows->len; i++) {
-            if (arrow_at(d, i)->is_late == late && !arrow_at(d, i)->is_merged &&
-                !name_arrow(d, i)) {
-                without_room++;
-                d->unnamed += !is_point(arrow_at(d, i)); /* the legend counts what one can see */
-            }
+    guint without_room = 0;
+    for (guint i = 0; i < d->picture->arrows->len; i++) {
+        if (arrow_at(d, i)->is_late == are_late && !arrow_at(d, i)->is_merged &&
+            !name_arrow(d, i)) {
+            without_room++;
+            d->unnamed += !is_point(arrow_at(d, i)); /* the legend counts what one can see */
         }
     }
-    if (without_room * 2 > d->out->texts->len - before) { /* a few names would only confuse */
-        g_array_set_size(d->out->texts, before);
+    return without_room;
+}
+
+/* Late messages get the best places. They keep their names even if colours replace the others. */
+void diagram_name_arrows(drawing *d)
+{
+    const guint texts_before = d->out->texts->len;
+    guint without_room = name_arrows(d, true);
+    const guint texts = d->out->texts->len, shapes = d->out->shapes->len, taken = d->taken->len;
+    without_room += name_arrows(d, false);
+    if (without_room * 2 > d->out->texts->len - texts_before) { /* a few names would only confuse */
+        g_array_set_size(d->out->texts, texts);
+        g_array_set_size(d->out->shapes, shapes);
+        g_array_set_size(d->taken, taken);
         d->unnamed = 0;
         choose_types(d);
     }

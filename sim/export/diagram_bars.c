@@ -7,7 +7,7 @@
 enum {
     BAR_HEIGHT = 180,    /* at most */
     BAR_WIDTH = 20,      /* at least, so that it can be seen between arrows */
-    PARTITION_GAP = 30,  /* shows where one partition ends and the next one begins */
+    PARTITION_GAP = 30,  /* at least, between two partitions if the network has healed */
     GROUP_PADDING = 120, /* keeps heads of arrows and crosses away from the name of a group */
     ROW_WITH_TEXT = 170, /* height of a bar that has room for a text, with its share of the gap */
     GROUP_ROOM = 2 * TEXT_SIZE, /* for the name of a group below the bars, and as much above */
@@ -388,18 +388,18 @@ static bool has_room_for_group(const drawing *d, const interval *own, int64_t bo
     return top >= d->top;
 }
 
-/* Does another partition of the node begin so soon that both would look like one? */
-static bool has_next_partition(const drawing *d, const interval *own)
+/* The next partition of the node, if it begins so soon that both would look like one. */
+static const interval *next_partition(const drawing *d, const interval *own)
 {
     const GArray *all = d->picture->intervals;
     for (guint k = 0; k < all->len; k++) {
         const interval *other = &g_array_index(all, interval, k);
-        if (other->node == own->node && other->from >= own->to && shows_partition(d, other) &&
-            left_of(d, other) < right_of(d, own) + PARTITION_GAP) {
-            return true;
+        if (other != own && other->node == own->node && other->from >= own->to &&
+            shows_partition(d, other) && left_of(d, other) < right_of(d, own) + PARTITION_GAP) {
+            return other;
         }
     }
-    return false;
+    return NULL;
 }
 
 void diagram_draw_partitions(drawing *d)
@@ -412,7 +412,11 @@ void diagram_draw_partitions(drawing *d)
             int64_t y = diagram_y(d, i->node) - d->step / 2;
             box place = {left_of(d, i), MAX(y, d->top), right_of(d, i),
                          MIN(y + d->step, d->bottom)};
-            if (place.right - place.left > 2 * PARTITION_GAP && has_next_partition(d, i)) {
+            const interval *next = next_partition(d, i);
+            if (next && next->from == i->to) { /* a gap would say that the network had healed */
+                diagram_line(d, DIAGRAM_REGROUPED,
+                             &(segment){place.right, place.top, place.right, place.bottom});
+            } else if (next && place.right - place.left > 2 * PARTITION_GAP) {
                 place.right -= PARTITION_GAP;
             }
             diagram_rectangle(d, DIAGRAM_PARTITIONED, &place);

@@ -399,7 +399,9 @@ static int64_t add_entry(legend *l, int64_t sign, const char *text)
 static void add_sign(legend *l, diagram_style style, const char *text)
 {
     int64_t x = add_entry(l, SWATCH + 60, text), y = l->y - 40;
-    if (diagram_looks[style].fill) {
+    if (style == DIAGRAM_DUPLICATE || style == DIAGRAM_MARK) { /* squares on arrows, not bars */
+        diagram_rectangle(l->d, style, &(box){x + SWATCH - 80, y - 40, x + SWATCH, y + 40});
+    } else if (diagram_looks[style].fill) {
         diagram_rectangle(l->d, style, &(box){x, y - 50, x + SWATCH, y + 50});
     } else if (style == DIAGRAM_INSTANT) {
         diagram_line(l->d, style, &(segment){x + SWATCH, y - 50, x + SWATCH, y + 50});
@@ -442,6 +444,11 @@ static int64_t draw_legend(drawing *d)
                  {DIAGRAM_SECOND_TYPE, d->types[1]},
                  {DIAGRAM_THIRD_TYPE, d->types[2]},
                  {DIAGRAM_FOURTH_TYPE, d->types[3]},
+                 {DIAGRAM_FIFTH_TYPE, d->types[4]},
+                 {DIAGRAM_SIXTH_TYPE, d->types[5]},
+                 {DIAGRAM_SEVENTH_TYPE, d->types[6]},
+                 {DIAGRAM_LAST_TYPE, d->types[7]},
+                 {DIAGRAM_DUPLICATE, "duplicate"},
                  {DIAGRAM_LATE, "late: at least 5 times the usual delay"},
                  {DIAGRAM_LOST, "lost"},
                  {DIAGRAM_MARK, "arrives changed or corrupt"},

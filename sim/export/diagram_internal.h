@@ -108,7 +108,8 @@ typedef struct drawing {
     uint64_t unnamed;     /* messages for whose names there was no room */
     uint64_t unmarked;    /* violations that have no box */
     uint64_t without_row; /* bars and strips of cuts that are left out for lack of room */
-    const char *types[4]; /* of messages, if colours show them; the last one can mean all others */
+    /* Of messages, if colours show them; the last one can mean all others. */
+    const char *types[DIAGRAM_LAST_TYPE - DIAGRAM_MESSAGE + 1];
     bool needs_legend[DIAGRAM_STYLES]; /* no text in the diagram says what these mean */
     bool has_numbers;                  /* some bars contain only the number of their resource */
     bool has_group_numbers;            /* some groups of a partition have only their number */
@@ -171,8 +172,8 @@ char *diagram_shorten(const char *text, int size, bool is_bold, int64_t width);
 GPtrArray *diagram_wrap(const char *text, int size, bool is_bold, int64_t width, guint max);
 /* Finds room for a text beside the segment with this index: inside of `limits`, outside of all
  * boxes in d->taken, as far from other segments as possible. At most `disturbances_max` segments
- * are near it; those on which it stands count twice. Adds its place to d->taken. Returns false if
- * there is no room. */
+ * are near it; those on which it stands count twice. Adds its place to d->taken and, if any segment
+ * is near, draws a line from there to its own segment. Returns false if there is no room. */
 bool diagram_place_beside(drawing *d, guint index, int64_t width, const box *limits,
                           int disturbances_max, box *place);
 /* The same for a text inside of `area`, on at most `crossings_max` segments. The text of a bar may

@@ -6,6 +6,7 @@
 
 const diagram_look diagram_looks[DIAGRAM_STYLES] = {
     [DIAGRAM_PARTITIONED] = {.name = "partitioned", .fill = "#fbeee5"},
+    [DIAGRAM_REGROUPED] = {.name = "regrouped", .stroke = "#d9a988", .width = 12},
     [DIAGRAM_GRID] = {.name = "grid", .stroke = "#e7eaed", .width = 8},
     [DIAGRAM_LANE] = {.name = "lane", .stroke = "#8c959f", .width = 10},
     [DIAGRAM_CONFLICT] = {.name = "conflict", .fill = "#f7dcdc"},
@@ -23,10 +24,20 @@ const diagram_look diagram_looks[DIAGRAM_STYLES] = {
     [DIAGRAM_SECOND_TYPE] = {.name = "second", .stroke = "#0072b2", .width = 10, .has_head = true},
     [DIAGRAM_THIRD_TYPE] = {.name = "third", .stroke = "#e69f00", .width = 10, .has_head = true},
     [DIAGRAM_FOURTH_TYPE] = {.name = "fourth", .stroke = "#009e73", .width = 10, .has_head = true},
+    [DIAGRAM_FIFTH_TYPE] = {.name = "fifth", .stroke = "#cc79a7", .width = 10, .has_head = true},
+    [DIAGRAM_SIXTH_TYPE] = {.name = "sixth", .stroke = "#56b4e9", .width = 10, .has_head = true},
+    [DIAGRAM_SEVENTH_TYPE] = {.name = "seventh",
+                              .stroke = "#8c510a",
+                              .width = 10,
+                              .has_head = true},
+    [DIAGRAM_LAST_TYPE] = {.name = "other", .stroke = "#a3abb3", .width = 10, .has_head = true},
     [DIAGRAM_IN_FLIGHT] =
         {.name = "flying", .stroke = "#59636e", .width = 10, .dash = 15, .gap = 25},
     [DIAGRAM_LOST] = {.name = "lost", .stroke = "#c62828", .width = 12, .dash = 45, .gap = 35},
     [DIAGRAM_LATE] = {.name = "late", .stroke = "#c62828", .width = 20, .has_head = true},
     [DIAGRAM_CROSS] = {.name = "cross", .stroke = "#c62828", .width = 20},
+    [DIAGRAM_DUPLICATE] = {.name = "copy", .fill = "#ffffff", .stroke = "#1f2328", .width = 8},
+    [DIAGRAM_LEADER_LINE] = {.name = "pointer", .stroke = "#1f2328", .width = 6},
+    [DIAGRAM_LEADER_DOT] = {.name = "dot", .fill = "#1f2328"},
     [DIAGRAM_INSTANT] = {.name = "instant", .stroke = "#0072b2", .width = 24},
 };

@@ -7,6 +7,7 @@
 enum {
     GAP = 40,     /* between an arrow and its label */
     PADDING = 15, /* around a text, where no other text can stand */
+    DOT = 15,     /* half the width of the dot at the end of a leader line */
     NEAR = 60     /* at this distance, a label could belong to another arrow, too */
 };
 
@@ -160,11 +161,18 @@ static int disturbances(const surroundings *near, const box *limits, const segme
     return count;
 }
 
+/* The first part of the segment. */
+static segment part_of(const segment *s, int64_t percent)
+{
+    return (segment){s->x1, s->y1, s->x1 + (s->x2 - s->x1) * percent / 100,
+                     s->y1 + (s->y2 - s->y1) * percent / 100};
+}
+
 /* Beside the point at `percent` of the segment, on the side 1 or -1. */
 static box beside(const segment *s, int64_t percent, int side, int64_t width)
 {
-    int64_t dx = s->x2 - s->x1, dy = s->y2 - s->y1, height = TEXT_SIZE;
-    int64_t x = s->x1 + dx * percent / 100, y = s->y1 + dy * percent / 100;
+    const segment part = part_of(s, percent);
+    int64_t dx = s->x2 - s->x1, dy = s->y2 - s->y1, height = TEXT_SIZE, x = part.x2, y = part.y2;
     bool is_steep = ABS(dx) * height < ABS(dy) * width;
     if (is_steep) {
         int64_t distance = GAP + ABS(dx) * height / 2 / ABS(dy);
@@ -186,6 +194,16 @@ static bool take(drawing *d, int crossings, int crossings_max, const box *place)
     return crossings <= crossings_max;
 }
 
+static void draw_leader_line(const drawing *d, const segment *s, int64_t percent, const box *label)
+{
+    const segment part = part_of(s, percent);
+    const int64_t x = part.x2, y = part.y2;
+    diagram_line(d, DIAGRAM_LEADER_LINE,
+                 &(segment){x, y, CLAMP(x, label->left, label->right),
+                            CLAMP(y, label->top, label->bottom)});
+    diagram_rectangle(d, DIAGRAM_LEADER_DOT, &(box){x - DOT, y - DOT, x + DOT, y + DOT});
+}
+
 bool diagram_place_beside(drawing *d, guint index, int64_t width, const box *limits,
                           int disturbances_max, box *place)
 {
@@ -200,15 +218,20 @@ bool diagram_place_beside(drawing *d, guint index, int64_t width, const box *lim
     }
     surroundings near = surroundings_of(d, &area);
     int fewest = CROSSINGS_MAX + 1;
+    int64_t percent = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(candidates) && fewest > 0; i++) {
         int count = disturbances(&near, limits, s, &candidates[i]);
         if (count < fewest) {
             fewest = count;
             *place = candidates[i];
+            percent = percents[i / 2];
         }
     }
     g_array_free(near.segments, TRUE);
     g_array_free(near.taken, TRUE);
+    if (fewest > 0 && fewest <= disturbances_max) {
+        draw_leader_line(d, s, percent, place);
+    }
     return take(d, fewest, disturbances_max, place);
 }
 
