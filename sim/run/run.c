@@ -414,15 +414,18 @@ static bool needs_epilogue(const execution *x)
            (execution_has_experiment_left(x) || execution_has_settling_left(x));
 }
 
-/* Without measure(), the run would have ended before this limit. So only the measures are lost. */
-static void cut_measures(execution *x)
+/* The epilogue has reached a limit. If no property() needed it, only the measures are lost. */
+static void cut_measures(execution *x, bool was_settled)
 {
-    GError *limit = scenario_take_error(x->scenario); /* that of instructions */
-    g_clear_error(&limit);
     x->result->has_cut_measures = true;
     x->result->measure_remark =
         g_strconcat("has no value, because it needs a longer run; ", x->result->explanation, NULL);
-    execution_end_early(x, RUN_DONE, NULL);
+    if (!has_own_property(x->scenario)) {
+        GError *limit = scenario_take_error(x->scenario); /* that of instructions */
+        g_clear_error(&limit);
+        x->result->settled = was_settled;
+        execution_end_early(x, RUN_DONE, NULL);
+    }
 }
 
 /* The world cannot return to the moment at which measure() alone would have stopped the faults. */
@@ -448,9 +451,8 @@ static void run_epilogue(execution *x)
     check_late_writes(x);
     x->result->late_lines = faults_lines_done(x->session->faults, x->session->world, lines_before);
     g_array_free(lines_before, TRUE);
-    if (x->result->status == RUN_LIMIT && !has_own_property(x->scenario)) {
-        x->result->settled = was_settled;
-        cut_measures(x);
+    if (x->result->status == RUN_LIMIT && *measures_of(x->scenario)) {
+        cut_measures(x, was_settled);
     } else if (before < x->horizon && prolongs_measures(x)) {
         x->result->measure_remark =
             g_strdup("can have another value without property(), for which endless faults have "

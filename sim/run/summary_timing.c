@@ -1,7 +1,7 @@
 /*
  * What can have made a timeout wrong? One run cannot prove it. So each pause and step before the
- * violation is a possible cause if it is large enough and its node was not idle. The latest ones
- * are named, then the clocks that changed the length of a timeout most, and then the slowest
+ * violation is a possible cause if it is large enough and its node was not idle. Those that fit
+ * two holders of a lease are named, then the latest ones, then the clocks that changed the length of a timeout most, and then the slowest
  * message, unless a pause explains its delay. A clock that fits a wrong suspicion comes first. The
  * clock of a node that had no part in the run does not count, nor does a rate after the violation.
  * The last one is a message that is not delivered at the end, if it is already slower.
@@ -681,23 +681,72 @@ static bool has_delayed(const timing_fault *pause, const run_result *r, slow_mes
            pause->amount >= m.sent_at - pause->since.at;
 }
 
+/* Can the fault have let the first of two holders keep its lease for longer than the coordinator
+ * thought? It must fall into the time of the last two leases. */
+static bool fault_fits_lease(const timing *t, const timing_fault *f, const run_result *r,
+                             moment_of_run until)
+{
+    const uint32_t holder = first_holder(r, until);
+    const int64_t lease = MAX(duration_named(t->config, "lease"), t->timeout);
+    const int64_t end = duration_after(f->since.at, f->kind == TIMING_STEP ? 0 : f->amount);
+    if (holder == NOBODY || (until.at - end) / 2 > lease) {
+        return false;
+    }
+    return f->kind == TIMING_STEP && f->amount > 0
+               ? world_plays_role(r->world, f->node, t->component, "coordinator", 0)
+               : f->node == holder;
+}
+
+typedef enum fault_rank { FITS_LEASE, IS_LARGE, IS_SHORT } fault_rank;
+
+typedef struct ranked_fault {
+    const timing_fault *fault;
+    fault_rank rank;
+} ranked_fault;
+
+/* Of one rank, the latest fault comes first, and of those at the same time the largest. */
+static int compare_faults(const void *left, const void *right)
+{
+    const ranked_fault *a = left, *b = right;
+    const timing_fault *f = a->fault, *g = b->fault;
+    return a->rank != b->rank                 ? (a->rank < b->rank ? -1 : 1)
+           : f->since.at != g->since.at       ? (f->since.at > g->since.at ? -1 : 1)
+           : ABS(f->amount) != ABS(g->amount) ? (ABS(f->amount) > ABS(g->amount) ? -1 : 1)
+                                              : (f < g) - (f > g);
+}
+
+/* A ranked_fault for each pause, step or slow period that can matter, the likeliest first. To be freed. */
+static GArray *rank_faults(const timing *of_clocks, const run_result *r, moment_of_run until)
+{
+    uint32_t count;
+    const timing_fault *all = breaches_timing_faults(r->breaches, &count);
+    GArray *ranked = g_array_new(FALSE, FALSE, sizeof(ranked_fault));
+    for (uint32_t i = 0; i < count; i++) {
+        const timing_fault *f = &all[i];
+        const bool is_large = is_possible(of_clocks, f);
+        if ((is_large || can_delay_end_of_lease(of_clocks, f, r, until)) &&
+            (f->kind != TIMING_STEP ||
+             clock_matters(of_clocks, r->breaches, f->node, f->since.record))) {
+            const ranked_fault next = {f, !is_large                                  ? IS_SHORT
+                                          : fault_fits_lease(of_clocks, f, r, until) ? FITS_LEASE
+                                                                                     : IS_LARGE};
+            g_array_append_val(ranked, next);
+        }
+    }
+    g_array_sort(ranked, compare_faults);
+    return ranked;
+}
+
 /* Leaves out the clocks of the rank AFTER_MESSAGES. */
 static causes append_faults(GString *text, const timing *t, const run_result *r,
                             const GArray *clocks, moment_of_run until, slow_message slowest)
 {
-    uint32_t count;
     causes found = {0};
-    const timing_fault *all = breaches_timing_faults(r->breaches, &count);
     const timing of_clocks = timing_of_clocks(t, r);
     append_clocks(text, &of_clocks, clocks, BEFORE_FAULTS, &found);
-    for (uint32_t i = 2 * count; i-- > 0;) { /* the latest first, and short delays last */
-        const timing_fault *f = &all[i % count];
-        const bool is_large = is_possible(&of_clocks, f);
-        if (!(i >= count ? is_large : !is_large && can_delay_end_of_lease(t, f, r, until)) ||
-            (f->kind == TIMING_STEP &&
-             !clock_matters(&of_clocks, r->breaches, f->node, f->since.record))) {
-            continue;
-        }
+    GArray *ranked = rank_faults(&of_clocks, r, until);
+    for (guint i = 0; i < ranked->len; i++) {
+        const timing_fault *f = g_array_index(ranked, ranked_fault, i).fault;
         if (f->kind == TIMING_PAUSE && has_delayed(f, r, slowest)) {
             found.longest_pause = MAX(found.longest_pause, f->amount);
         }
@@ -712,6 +761,7 @@ static causes append_faults(GString *text, const timing *t, const run_result *r,
             append_timeout(text, t, 0);
         }
     }
+    g_array_free(ranked, TRUE);
     append_offsets(text, t, r, &found);
     append_clocks(text, &of_clocks, clocks, AFTER_FAULTS, &found);
     return found;

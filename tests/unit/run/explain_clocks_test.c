@@ -38,6 +38,25 @@ Test (explain_clocks, a_clock_that_changes_the_length_of_a_lease_is_named) {
                  "the clock of node 1 jumped back by 30.0 ms", true);
 }
 
+#define BYSTANDERS(fault, other)                                                                   \
+    "return scenario { nodes = 6, duration = '2s', clocks = { monotonic = false }, "               \
+    "run = mutex.coordinator { request_timeout = '20ms', lease = '1s' }, "                         \
+    "workload = lock_clients { clients = { 1, 2, 3, 4, 5 }, think = '10ms', hold = '100ms', "      \
+    "entries = 1, except = { [1] = { think = '5ms', hold = '1200ms' } } }, "                       \
+    "faults = { at('10ms', cut(1, 0, { both = true, lasts = '1500ms' })), at('200ms', " fault      \
+    "), "                                                                                          \
+    "at('300ms', " other "(3), " other "(4), " other "(5)) } }"
+#define STEP_BACK "(function(node) return step_clock(node, '-300ms') end)"
+
+Test (explain_clocks, later_faults_of_bystanders_do_not_hide_what_broke_a_lease) {
+    expect_words(BYSTANDERS("step_clock(1, '-250ms')", STEP_BACK),
+                 "possible cause: the clock of node 1 jumped back", true);
+    expect_words(BYSTANDERS("step_clock(0, '250ms')", STEP_BACK),
+                 "possible cause: the clock of node 0 jumped", true);
+    expect_words(BYSTANDERS("pause(1, { lasts = '1s' })", STEP_BACK),
+                 "possible cause: node 1 was paused", true);
+}
+
 #define LATE_LEASE(rest)                                                                           \
     "return scenario { nodes = 3, duration = '11s', settle = '1ms', "                              \
     "run = mutex.coordinator { lease = '200ms', request_timeout = '20ms' }, "                      \

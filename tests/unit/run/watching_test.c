@@ -107,6 +107,20 @@ Test (watching, a_limit_that_only_a_measure_reaches_does_not_change_the_exit_sta
     outcome_clear(&o);
 }
 
+Test (watching, a_measure_has_no_value_if_a_property_reaches_the_same_limit) {
+    outcome o =
+        perform("measure('m', 'x', function() return 1 end) property('p', 'x', function() end) "
+                "local function tick(me) me:arm('t', '1ms') end "
+                "local a = algorithm { name = 'a', on_boot = tick, on_timer = { t = tick } } "
+                "return scenario { nodes = 1, run = a {}, duration = '1s', events = 100, "
+                "processes = { process(0, function(p) end) } }",
+                1, NULL);
+    cr_expect_eq(o.result->exit_status, 3);
+    cr_expect(o.result->has_cut_measures);
+    cr_expect(g_str_has_prefix(o.result->measure_remark, "has no value"));
+    outcome_clear(&o);
+}
+
 /* The server forgets to answer, unless `answers` is set. */
 static verdict verdict_of_silent_server(const char *watcher)
 {
