@@ -616,16 +616,15 @@ DASIM_ALGORITHM(
         .reference = "D. Ongaro, J. Ousterhout, \"In Search of an Understandable Consensus "
                      "Algorithm\", USENIX ATC 2014; D. Ongaro, thesis, Stanford 2014, section 6.4",
         .description =
-            "A majority elects a leader for each term. Only it appends commands to the log, and "
-            "an\n"
-            "entry is committed when a majority has stored it. Clients can use any node; CONFIRM\n"
-            "makes a read of the local state linearizable.\n"
+            "A majority elects a leader for each term. Only it appends commands to the log, and\n"
+            "an entry is committed when a majority has stored it. Clients can use any node;\n"
+            "CONFIRM makes a read of the local state linearizable.\n"
             "Requests complete only if a majority is up. To elect a leader by themselves, the\n"
             "nodes need `timeout` and `spread` above 0. After faults, requests also need `blank`,\n"
             "`repeat_every` above 0, and a `heartbeat` between 0 and `timeout`.\n"
             "No node may lose its stable storage: such a node can wait for ever, vote twice in a\n"
-            "term, or help to replace committed entries. While its disk fails, it serves no "
-            "client.",
+            "term, or help to replace committed entries. While a node has a change that its\n"
+            "disk refuses, it serves no client.",
         .provides = "log", .also_provides = (const char *const[]){DASIM_ELECTION, NULL},
         .assumes = DASIM_EVENTUALLY_TIMELY | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"one_leader_per_term", "prefix_order",

@@ -62,6 +62,19 @@ static unsigned char *stable_of(const world *w, uint32_t node)
     return w->stable + (size_t)node * w->stable_stride;
 }
 
+/* Like memcpy(), but it writes only the pages that differ. So the unused part of a large stable
+ * storage needs no memory. */
+static void copy_changes(unsigned char *to, const unsigned char *from, size_t size)
+{
+    enum { PAGE = 4096 };
+    for (size_t at = 0; at < size; at += PAGE) {
+        const size_t part = size - at < PAGE ? size - at : PAGE;
+        if (memcmp(to + at, from + at, part) != 0) {
+            memcpy(to + at, from + at, part);
+        }
+    }
+}
+
 unsigned char *disk_copy(const world *w, uint32_t node, uint32_t component)
 {
     node_disk *d = disk_of(w, node);
@@ -74,8 +87,8 @@ void disk_set_copy(world *w, uint32_t node, uint32_t component, const void *copy
     const uint64_t bit = UINT64_C(1) << component;
     d->has_copy = copy ? d->has_copy | bit : d->has_copy & ~bit;
     if (copy) {
-        memcpy(part_of(w, (unsigned char *)(d + 1), component), copy,
-               w->stack[component].stable_size);
+        copy_changes(part_of(w, (unsigned char *)(d + 1), component), copy,
+                     w->stack[component].stable_size);
     }
 }
 
@@ -373,7 +386,7 @@ void disk_crash(world *w, uint32_t node, stable_loss loss)
             continue;
         }
         if (loss == STABLE_UNSYNCED_LOST) {
-            memcpy(stable, copy, size);
+            copy_changes(stable, copy, size);
         } else if (loss == STABLE_TORN) {
             sectors += tear(w, node, d, stable, copy, size);
         }
@@ -381,8 +394,8 @@ void disk_crash(world *w, uint32_t node, stable_loss loss)
     if (sectors > 0 && w->not_torn != NOBODY) {
         w->not_torn = sectors == 1 ? node + 1 : NOBODY;
     }
-    if (w->stable_stride > 0) {
-        memcpy(all, stable_of(w, node), w->stable_stride); /* this is what the disk has now */
+    if (w->stable_stride > 0) { /* this is what the disk has now */
+        copy_changes(all, stable_of(w, node), w->stable_stride);
     }
 }
 

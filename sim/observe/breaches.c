@@ -637,9 +637,7 @@ static void note_leader(breaches *b, const world *w, const record *r)
 /* A disk that always fails is one fault, however many syncs find that. */
 static bool is_disk_fault(const world *w, const record *r)
 {
-    const size_t length = strlen(SYNC_FAILS);
-    return notes_is_about_disk(r) && !(r->size >= length && world_disk_is_broken(w, r->node) &&
-                                       memcmp(r->body, SYNC_FAILS, length) == 0);
+    return notes_is_about_disk(r) && !(notes_is_failed_sync(r) && world_disk_is_broken(w, r->node));
 }
 
 static bool is_fault_or_repair(const world *w, const record *r)

@@ -92,6 +92,7 @@ int64_t censored_times_longest(const metrics *m, time_kind kind)
         return 0;
     }
     bool is_counted = times && histogram_max(times) >= part; /* a recovery need not have ended */
-    bool is_disturbed = MAX(c->last_fault, m->lost_by_chance_at) >= c->stopped_at - part;
+    const int64_t last_chance = MAX(m->lost_by_chance_at, m->sync_failed_at);
+    bool is_disturbed = MAX(c->last_fault, last_chance) >= c->stopped_at - part;
     return is_counted && is_disturbed ? part : 0;
 }

@@ -4,8 +4,8 @@
  * and not how long the algorithm needs.
  *
  * Most times that are in progress at the stop are ordinary. So a time is censored only if
- *  - after the time had begun, a message was lost by chance, or a fault has acted that would have
- *    gone on or happened again, and
+ *  - after the time had begun, a message was lost or a sync has failed by chance, or a fault has
+ *    acted that would have gone on or happened again, and
  *  - its part before the stop is long, as early_waits.h defines it, compared with the times of the
  *    same metric that have ended before. A short time to recover is also censored if the stop has
  *    cut a fault short, and the run has only a few such times. So are all times in progress if they

@@ -8,6 +8,7 @@
 #include "observe/early_waits.h"
 #include "observe/measured_work.h"
 #include "observe/metric_table.h"
+#include "observe/notes.h"
 #include "plugin/plugin.h"
 
 #include <glib.h>
@@ -509,6 +510,9 @@ static NOINLINE void on_other(metrics *m, const world *w, const record *r)
         metrics_note_fault(m, r->at);
         m->disturbed_at = m->following > 0 ? r->at : m->disturbed_at;
     }
+    if (r->kind == RECORD_NOTE && notes_is_failed_sync(r) && !world_disk_is_broken(w, r->node)) {
+        m->sync_failed_at = r->at;
+    }
     m->is_of_timer |= r->kind == RECORD_BOOT && r->at > 0; /* no client has caused that, either */
     switch ((record_kind)r->kind) {
     case RECORD_LOST:
@@ -601,7 +605,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     metrics *m = g_new0(metrics, 1);
     m->warm_up = warm_up > 0 ? warm_up : 0;
     m->end = m->duration = duration;
-    m->completed_at = m->requested_at = m->lost_by_chance_at = -1;
+    m->completed_at = m->requested_at = m->lost_by_chance_at = m->sync_failed_at = -1;
     m->first_fault_at = INT64_MAX;
     recent_init(&m->in_flight);
     measured_work_begin(m);

@@ -109,6 +109,7 @@ typedef struct metrics {
     struct work_counts *at_end_of_work;
     struct censoring *censoring; /* of censored_times.c; NULL: faults have not stopped */
     int64_t lost_by_chance_at;   /* the last such loss; -1: none */
+    int64_t sync_failed_at;      /* the same for a sync that has failed by chance */
     early_messages *early;
     bool follows_early;  /* `early` still needs all records */
     message_owner owner; /* of the message that is sent now */

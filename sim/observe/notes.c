@@ -22,6 +22,12 @@ bool notes_is_about_disk(const record *r)
            memcmp(r->body, DISK_NOTE, length) == 0;
 }
 
+bool notes_is_failed_sync(const record *r)
+{
+    const size_t length = strlen(SYNC_FAILS);
+    return notes_is_about_disk(r) && r->size >= length && memcmp(r->body, SYNC_FAILS, length) == 0;
+}
+
 bool notes_is_kill(const record *r)
 {
     const size_t length = strlen(KILL_NOTE);

@@ -41,6 +41,7 @@ char *warning_words(const channel_warning *w);
 bool notes_is_warning(const world *w, const record *r);
 /* Is the record the note about a fault of a disk, or about its end? */
 bool notes_is_about_disk(const record *r);
+bool notes_is_failed_sync(const record *r);
 /* Is it the note that a process was killed? Its text is the name of the process and KILL_NOTE. */
 bool notes_is_kill(const record *r);
 

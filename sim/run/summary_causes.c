@@ -83,11 +83,13 @@ static void put_storage_losses(page *p, const run_result *r, uint32_t component,
     uint32_t all, count = 0;
     const storage_loss *losses = breaches_storage_losses(r->breaches, &all);
     const record *first = NULL, *last = NULL;
+    bool has_torn = false;
     for (uint32_t i = 0; i < all && is_until(&losses[i].crash, until); i++) {
         if ((losses[i].components >> component & 1) &&
             (losses[i].crash.type == STABLE_LOST) == is_whole) {
             last = &losses[i].crash;
             first = count++ == 0 ? last : first;
+            has_torn |= last->type == STABLE_TORN;
         }
     }
     if (count == 0) {
@@ -97,6 +99,9 @@ static void put_storage_losses(page *p, const run_result *r, uint32_t component,
     g_string_printf(text, "node %" PRIu32 " %s at %s, and %s can need %s", last->node,
                     is_whole ? "lost it" : "crashed with unsynced writes",
                     duration_format(last->at).text, name, is_whole ? "it" : "them");
+    if (!is_whole && !has_torn) {
+        g_string_append(text, " unless it always syncs before it sends or answers");
+    }
     if (count > 1) {
         g_string_append_printf(text,
                                "; %" PRIu32 " earlier %s %s, too, first on node %" PRIu32 " at %s",

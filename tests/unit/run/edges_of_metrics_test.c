@@ -123,6 +123,16 @@ static bool recovery_is_censored(const char *text)
     return is;
 }
 
+Test (edges_of_metrics, a_write_that_ends_because_syncs_stop_failing_is_censored) {
+    outcome o =
+        perform("return scenario { nodes = 3, run = memory.replicated { log = log.raft {} }, "
+                "duration = '3s', workload = memory_clients { think = '10ms', writes = '100%' }, "
+                "faults = { at('1s', disk(all(), { fails = '95%' })) } }",
+                1, NULL);
+    cr_expect_gt(censored_times_longest(o.result->metrics, TIME_WRITE), 1000 * MS);
+    outcome_clear(&o);
+}
+
 Test (edges_of_metrics, a_pause_at_the_very_end_has_no_time_to_recover) {
     for (uint64_t seed = 1; seed <= 8; seed++) {
         cr_expect_gt(metric_of(PAUSES("10s"), seed, "time_to_recover_ns") / 1000, 480 * MS);

@@ -299,7 +299,11 @@ Test (explain_elections, a_lost_majority_comes_before_harmless_restarts) {
 
 Test (explain_elections, only_a_crash_with_unsynced_writes_is_said_to_have_them) {
     expect_words(STORE("", CRASH("0", "'unsynced lost'") "," CRASH("1", "'unsynced lost'")),
-                 "node 0 crashed with unsynced writes at 2.00 ms, and a can need them\"", true);
+                 "node 0 crashed with unsynced writes at 2.00 ms, and a can need them unless it "
+                 "always syncs",
+                 true);
+    expect_words(STORE("", CRASH("0", "'torn', sector = 8") "," CRASH("1", "'torn'")), "unless",
+                 false);
     expect_words(STORE("me:sync()", CRASH("0", "'lost'") "," CRASH("1", "'torn'")), "unsynced",
                  false);
 }
