@@ -341,6 +341,17 @@ static bool is_beside_reader(const granting *self, const request *grant)
            wait_graph_reader(self->graph, grant->resource, 0) != NOBODY;
 }
 
+/* A deadlock that the edges no longer show: the crash of a holder has ended it, or the lock has
+ * replaced a holder, whose client still waits. Record 0: there is none. */
+static ended_cycle earlier_cycle(const granting *self, uint32_t node, lock_end end,
+                                 bool has_replaced)
+{
+    if (end.crash > 0 && end.crash == self->crashed_cycle.end.record) {
+        return self->crashed_cycle;
+    }
+    return has_replaced ? wait_graph_standing_cycle(self->graph, node) : (ended_cycle){0};
+}
+
 /* Finds since when the oldest request is without hope, and puts the reason before the text. */
 static void find_beginning(const granting *self, const world *w, request *oldest,
                            reason_notes *notes, GString *text)
@@ -383,10 +394,11 @@ static void find_beginning(const granting *self, const world *w, request *oldest
                              end.crash,
                              .unreleased = end.unreleased,
                              .release = end.at.record};
-        wait.has_earlier_cause = end.crash > 0 && end.crash == self->crashed_cycle.end.record;
+        const ended_cycle cycle = earlier_cycle(self, last->node, end, reason.text != NULL);
+        wait.has_earlier_cause = cycle.end.record > 0;
         if (wait.has_earlier_cause) {
             g_string_append(text, "; ");
-            ended_cycle_append(&self->crashed_cycle, text);
+            ended_cycle_append(&cycle, text);
         }
         since = setbacks_find(self->setbacks, w, &wait, why);
         if (reason.text) {

@@ -123,6 +123,8 @@ typedef struct ended_cycle {
 ended_cycle wait_graph_ended_cycle(const wait_graph *g, const record *r);
 /* A cycle that the node of this crash or pause is in. */
 ended_cycle wait_graph_cycle_of_node(const wait_graph *g, const record *r);
+/* A cycle that the node is in now. It has no end, like one that a pause hides. */
+ended_cycle wait_graph_standing_cycle(const wait_graph *g, uint32_t node);
 /* "node 1 was in a deadlock from 12.0 ms until its crash at 20.0 s" */
 void ended_cycle_append(const ended_cycle *cycle, GString *text);
 

@@ -1,6 +1,8 @@
 /* Follows the edges of the wait-for graph: into a cycle, or to the end of a chain. */
 #include "check/wait_graph_internal.h"
 
+#include "base/map.h"
+
 enum { CLIENTS_NAMED_MAX = 8 };
 
 /* -------------------------------------------------------------------------------------- cycles */
@@ -181,29 +183,72 @@ uint32_t wait_graph_end(const wait_graph *self, uint32_t id)
     return NOBODY;
 }
 
-/* Record 0: the edges from the client do not lead back to it. */
-static moment_of_run cycle_since(const wait_graph *self, uint32_t start)
+/* A holder that the lock has replaced blocks only its own node. */
+static bool still_blocks(const wait_graph *self, const member *holder, uint32_t node)
 {
-    moment_of_run since = {0};
-    uint32_t id = start;
-    const member *edge;
-    for (uint32_t i = 0; i < self->clients->len && (edge = first_edge(self, id)); i++) {
-        const member *holder = first_blocker(self, id, edge->id);
-        take_later(&since, edge->since);
-        take_later(&since, holder->since);
-        id = holder->id;
-        if (id == start) {
-            return since;
+    return !holder->is_replaced || client_at(self, holder->id)->node == node;
+}
+
+typedef struct cycle_search {
+    uint32_t start;
+    bool has_replaced; /* edges to such holders count, too */
+    map since;         /* client -> moment_of_run: from then on, edges lead to it from `start` */
+    GArray *queue;     /* uint32_t: clients whose moment has changed */
+} cycle_search;
+
+/* Follows all edges of a client that can be reached since this moment. */
+static void follow_edges(const wait_graph *self, cycle_search *s, uint32_t id,
+                         moment_of_run reached)
+{
+    const client *c = client_at(self, id);
+    for (uint32_t i = 0; i < c->wanted.count; i++) {
+        const wait_edge edge = {id, c->wanted.members[i].id};
+        const set *holders = &self->holders[edge.resource];
+        moment_of_run write = {0};
+        for (uint32_t k = 0; k < holders->count; k++) {
+            const member *holder = &holders->members[k];
+            if (!wait_graph_waits(self, holder->id) ||
+                !wait_graph_waits_for(self, id, holder->id, edge.resource) ||
+                !(s->has_replaced || still_blocks(self, holder, c->node))) {
+                continue;
+            }
+            moment_of_run since = reached;
+            take_later(&since, c->wanted.members[i].since);
+            take_later(&since, holder->since);
+            if (wait_graph_both_read(self, edge, holder->id)) {
+                write = write.record > 0 ? write : wait_graph_oldest_write(self, edge.resource);
+                take_later(&since, write);
+            }
+            moment_of_run *known = map_at(&s->since, holder->id);
+            if (known->record == 0 || since.record < known->record) {
+                *known = since;
+                g_array_append_vals(s->queue, &holder->id, holder->id != s->start);
+            }
         }
     }
-    return (moment_of_run){0};
+}
+
+/* When the oldest cycle through the client was closed. Record 0: it is in no cycle. */
+static moment_of_run cycle_since(const wait_graph *self, uint32_t start, bool has_replaced)
+{
+    cycle_search s = {start, has_replaced, .queue = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
+    map_init(&s.since, sizeof(moment_of_run));
+    follow_edges(self, &s, start, (moment_of_run){0});
+    for (guint next = 0; next < s.queue->len; next++) {
+        const uint32_t id = g_array_index(s.queue, uint32_t, next);
+        follow_edges(self, &s, id, *(const moment_of_run *)map_find(&s.since, id));
+    }
+    const moment_of_run since = *(const moment_of_run *)map_at(&s.since, start);
+    map_clear(&s.since);
+    g_array_free(s.queue, TRUE);
+    return since;
 }
 
 static ended_cycle cycle_of_client(const wait_graph *self, uint32_t id, const record *r)
 {
     if (id < self->clients->len && client_at(self, id)->node == r->node &&
         wait_graph_holds_and_waits(self, id)) {
-        moment_of_run since = cycle_since(self, id);
+        moment_of_run since = cycle_since(self, id, true);
         if (since.record > 0 && since.at < r->at) {
             return (ended_cycle){since, {r->number, r->at}, r->node, r->kind};
         }
@@ -218,6 +263,15 @@ ended_cycle wait_graph_cycle_of_node(const wait_graph *self, const record *r)
         cycle = cycle_of_client(self, id, r);
     }
     return cycle;
+}
+
+ended_cycle wait_graph_standing_cycle(const wait_graph *self, uint32_t node)
+{
+    const record never = {.kind = RECORD_PAUSE,
+                          .node = node,
+                          .number = UINT64_MAX,
+                          .at = INT64_MAX};
+    return wait_graph_cycle_of_node(self, &never);
 }
 
 ended_cycle wait_graph_ended_cycle(const wait_graph *self, const record *r)
@@ -262,18 +316,25 @@ static const member *next_edge(const wait_graph *self, uint32_t id)
     return edge || wanted->count == 0 ? edge : &wanted->members[0];
 }
 
-/* As first_blocker(), but a holder that the lock has replaced blocks only its own node. */
-static const member *current_blocker(const wait_graph *self, uint32_t node, uint32_t resource)
+/* The first holder that still blocks the node, but of several the first one that is in a cycle.
+ * Only then is `cycle` set, to the moment at which it was closed. */
+static const member *current_blocker(const wait_graph *self, uint32_t node, uint32_t resource,
+                                     moment_of_run *cycle)
 {
     const set *holders = &self->holders[resource];
+    const member *first = NULL;
     for (uint32_t i = 0; i < holders->count; i++) {
         const member *holder = &holders->members[i];
-        if ((!holder->is_replaced || client_at(self, holder->id)->node == node) &&
+        if (still_blocks(self, holder, node) &&
             wait_graph_waits_for(self, node, holder->id, resource)) {
-            return holder;
+            *cycle = holders->count > 1 ? cycle_since(self, holder->id, false) : *cycle;
+            if (cycle->record > 0) {
+                return holder;
+            }
+            first = first ? first : holder;
         }
     }
-    return NULL;
+    return first;
 }
 
 /* Follows the edges as wait_graph_end() does. In as many steps as there are clients, it has visited
@@ -282,10 +343,11 @@ bool wait_graph_reason(const wait_graph *self, uint32_t node, uint32_t resource,
                        wait_reason *reason)
 {
     *reason = (wait_reason){.holder = NOBODY};
-    for (uint32_t i = 0; i < self->clients->len; i++) {
+    moment_of_run cycle = {0};
+    for (uint32_t i = 0; i < self->clients->len && cycle.record == 0; i++) {
         reason->node = node;
         reason->resource = resource;
-        const member *holder = current_blocker(self, node, resource);
+        const member *holder = current_blocker(self, node, resource, &cycle);
         if (holder == NULL) {
             const member *replaced = first_blocker(self, node, resource);
             reason->text = replaced ? holder_sentence(self, replaced, resource) : NULL;
@@ -301,7 +363,7 @@ bool wait_graph_reason(const wait_graph *self, uint32_t node, uint32_t resource,
             reason->text = holder_sentence(self, holder, resource);
             return true;
         }
-        take_later(&reason->since, edge->since);
+        take_later(&reason->since, cycle.record > 0 ? cycle : edge->since);
         node = client_at(self, holder->id)->node;
         resource = edge->id;
     }

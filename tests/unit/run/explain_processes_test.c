@@ -42,6 +42,32 @@ Test (explain_processes, a_pause_does_not_hide_a_deadlock_between_nodes) {
                  "before that, node 1 was in a deadlock from 12.0 ms on", true);
 }
 
+/* Node 3 reads resource 0 before node 1 does. */
+#define DEADLOCK_BESIDE_READER(end, faults)                                                        \
+    "local function both(a, b) return function(p) p:sleep('1ms') p:lock(a, { shared = true }) "    \
+    "p:sleep('5ms') p:lock(b) end end "                                                            \
+    "return scenario { nodes = 4, resources = 2, run = mutex.read_write {}, preempt = false, "     \
+    "processes = { process(2, both(1, 0)), process(1, both(0, 1)), "                               \
+    "process(3, function(p) p:lock(0, { shared = true }) " end " end) }, faults = { " faults       \
+    " } }"
+
+Test (explain_processes, another_reader_does_not_hide_a_deadlock) {
+    expect_words(DEADLOCK_BESIDE_READER("p:sleep('100ms') p:unlock(0)", "at('50ms', crash(2))"),
+                 "node 2 was in a deadlock from 8.00 ms until its crash", true);
+    expect_words(DEADLOCK_BESIDE_READER("p:serve() p:sleep('1000s')", ""),
+                 "in a cycle since 8.00 ms", true);
+}
+
+Test (explain_processes, a_grant_to_a_second_holder_does_not_hide_a_deadlock) {
+    expect_words(
+        "local function both(a, b) return function(p) p:lock(a) p:sleep('5ms') p:lock(b) end end "
+        "return scenario { nodes = 4, resources = 2, run = mutex.coordinator {}, preempt = false, "
+        "processes = { process(1, both(0, 1)), process(2, both(1, 0)), "
+        "process(3, function(p) p:sleep('600ms') p:lock(1) p:unlock(1) end) }, "
+        "faults = { at('500ms', crash(0, { lasts = '5ms' })) } }",
+        "node 1 was in a deadlock from 7.00 ms on", true);
+}
+
 Test (explain_processes, a_crash_does_not_hide_the_deadlock_that_it_ends) {
     expect_words(UNREPORTED("20s"),
                  "before that, node 1 was in a deadlock from 12.0 ms until its crash at 20.0 s",
