@@ -709,29 +709,57 @@ char *draft_prepend(const char *text, const char *lines)
     return g_strdup_printf("%.*s%s\n%s", (int)end, text, lines, text + end);
 }
 
-char *draft_calls(const char *text, const char *code)
+struct draft_scope {
+    source file;
+    size_t table;        /* the offset of `scenario { ... }` */
+    const char *globals; /* the name of their table there */
+    GHashTable *hidden;  /* name -> whether a variable hides it */
+};
+
+draft_scope *draft_scope_new(const char *text)
 {
-    source file = source_of(text), s = source_of(code);
-    size_t table = scenario_table(&file), copied = 0, size;
+    draft_scope *scope = g_new(draft_scope, 1);
+    scope->file = source_of(text);
+    scope->table = scenario_table(&scope->file);
+    scope->globals = globals_at(&scope->file, scope->table);
+    scope->hidden = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    return scope;
+}
+
+void draft_scope_free(draft_scope *scope)
+{
+    g_hash_table_destroy(scope->hidden);
+    g_free(scope);
+}
+
+char *draft_scope_calls(draft_scope *scope, const char *code)
+{
+    source s = source_of(code);
+    size_t copied = 0, size;
     GString *out = g_string_new(NULL);
-    const char *globals = globals_at(&file, table);
-    /* name -> whether a variable hides it; a long list of faults calls few functions */
-    GHashTable *known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (size_t at = 0; (size = source_next_call(&s, &at)) > 0; at += size) {
         char *name = g_strndup(code + at, size);
         void *is_hidden;
-        if (!g_hash_table_lookup_extended(known, name, NULL, &is_hidden)) {
+        if (!g_hash_table_lookup_extended(scope->hidden, name, NULL, &is_hidden)) {
             is_hidden = GINT_TO_POINTER(!g_str_equal(name, "function") &&
-                                        source_has_local(&file, table, name));
+                                        source_has_local(&scope->file, scope->table, name));
         }
-        g_hash_table_insert(known, name, is_hidden);
+        g_hash_table_insert(scope->hidden, name, is_hidden);
         if (is_hidden) {
-            g_string_append_printf(out, "%.*s%s.", (int)(at - copied), code + copied, globals);
+            g_string_append_printf(out, "%.*s%s.", (int)(at - copied), code + copied,
+                                   scope->globals);
             copied = at;
         }
     }
-    g_hash_table_destroy(known);
     return g_string_free(g_string_append(out, code + copied), FALSE);
+}
+
+char *draft_calls(const char *text, const char *code)
+{
+    draft_scope *scope = draft_scope_new(text);
+    char *calls = draft_scope_calls(scope, code);
+    draft_scope_free(scope);
+    return calls;
 }
 
 enum { IDS_OF_GROUPS = 1 << 20 }; /* all numbers in the lists that follow */

@@ -41,6 +41,12 @@ char *draft_prepend(const char *text, const char *lines);
 /* Returns `code`, which calls functions of dasim, as it must be written in `scenario { ... }` of
  * this text: with `_G.delay(` if a variable of the file hides delay(). */
 char *draft_calls(const char *text, const char *code);
+/* The same for many pieces of code: the text, which must outlive the scope, is searched only once
+ * for each name. */
+typedef struct draft_scope draft_scope;
+draft_scope *draft_scope_new(const char *text);
+char *draft_scope_calls(draft_scope *scope, const char *code);
+void draft_scope_free(draft_scope *scope);
 
 /* Returns true if the text has several `scenario { ... }`; other functions see the first, ... */
 bool draft_has_several(const char *text);

@@ -102,14 +102,15 @@ static void add_written(const first_run *run, GArray *plan)
 }
 
 /* The plan can be used after the run has been freed. */
-static planned plan_of(const first_run *run, const fault *f, GPtrArray *pool)
+static planned plan_of(const first_run *run, const fault *f, draft_scope *scope, GPtrArray *pool)
 {
     planned p = {.kind = PLANNED_FAULT, .at = f->at, .fault = *f};
     uint32_t nodes = run->scenario->world.nodes;
     if (f->action.kind == ACTION_REQUEST) { /* its name belongs to the scenario */
         GString *code = g_string_new(NULL);
         write_fault(code, f, &run->scenario->world);
-        char *text = for_file(run, code);
+        char *text = draft_scope_calls(scope, code->str);
+        g_string_free(code, TRUE);
         p = (planned){.kind = PLANNED_TEXT, .at = f->at, .text = g_intern_string(text)};
         g_free(text);
     } else if (f->action.kind == ACTION_PARTITION) {
@@ -122,14 +123,16 @@ static planned plan_of(const first_run *run, const fault *f, GPtrArray *pool)
 
 static void add_happened(const first_run *run, bool with_messages, GPtrArray *pool, GArray *plan)
 {
+    draft_scope *scope = draft_scope_new(run->text);
     for (guint i = 0; i < run->log->len; i++) {
         const fault *f = &g_array_index(run->log, fault, i);
         bool is_replaced = with_messages && is_about_fate(f);
         if (line_is_random(run, f->line) && !is_replaced) {
-            planned p = plan_of(run, f, pool);
+            planned p = plan_of(run, f, scope, pool);
             g_array_append_val(plan, p);
         }
     }
+    draft_scope_free(scope);
 }
 
 static void add_messages(const first_run *run, GArray *plan)
@@ -268,7 +271,12 @@ static void explain_success(const shrink_options *o, const run_result *result, G
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD,
                     "%s does not check %s; add expect = { %s = \"holds\" } to the scenario",
                     o->file, o->property, o->property);
-    } else if (o->property && (open == NULL || has_failed)) {
+    } else if (o->property && open && has_failed) {
+        g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_INCONCLUSIVE,
+                    "%s with seed %" PRIu64
+                    " fails before %s is decided: %s; without --property, that failure is kept",
+                    o->file, o->seed, o->property, result->explanation);
+    } else if (o->property && open == NULL) {
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_NO_FAILURE,
                     "%s with seed %" PRIu64 " does not violate %s", o->file, o->seed, o->property);
     } else if (result->status != RUN_DONE) {

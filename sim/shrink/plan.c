@@ -57,7 +57,7 @@ bool plan_make_harmless(GArray *plan, guint index, const char *file)
     return true;
 }
 
-static void write_planned(GString *out, const planned *p, uint32_t nodes, const char *file)
+static void write_planned(GString *out, const planned *p, uint32_t nodes, draft_scope *scope)
 {
     const world_config config = {.nodes = nodes};
     if (p->kind == PLANNED_TEXT) {
@@ -70,7 +70,7 @@ static void write_planned(GString *out, const planned *p, uint32_t nodes, const 
     } else {
         write_rule(code, &p->rule);
     }
-    char *text = draft_calls(file, code->str);
+    char *text = draft_scope_calls(scope, code->str);
     g_string_append(out, text);
     g_string_free(code, TRUE);
     g_free(text);
@@ -83,18 +83,20 @@ char *plan_text(const GArray *plan, uint32_t nodes, const char *file)
         return NULL;
     }
     GString *text = g_string_new("{ ");
-    write_planned(text, &g_array_index(plan, planned, 0), nodes, file);
+    draft_scope *scope = draft_scope_new(file);
+    write_planned(text, &g_array_index(plan, planned, 0), nodes, scope);
     if (plan->len == 1 && text->len < LINE_MAX_WIDTH && !strchr(text->str, '\n')) {
         g_string_append(text, " }");
-        return g_string_free(text, FALSE);
+    } else {
+        g_string_assign(text, "{\n");
+        for (guint i = 0; i < plan->len; i++) {
+            g_string_append(text, "    ");
+            write_planned(text, &g_array_index(plan, planned, i), nodes, scope);
+            g_string_append(text, ",\n");
+        }
+        g_string_append(text, "  }");
     }
-    g_string_assign(text, "{\n");
-    for (guint i = 0; i < plan->len; i++) {
-        g_string_append(text, "    ");
-        write_planned(text, &g_array_index(plan, planned, i), nodes, file);
-        g_string_append(text, ",\n");
-    }
-    g_string_append(text, "  }");
+    draft_scope_free(scope);
     return g_string_free(text, FALSE);
 }
 

@@ -373,7 +373,10 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     const run_verdict *unexpected = first_violation(result->verdicts, wanted, false);
     const run_verdict *v =
         unexpected ? unexpected : first_violation(result->verdicts, wanted, true);
-    bool has_failed = is_failure(result->status) && wanted == NULL;
+    const bool is_violated_before = unexpected && !unexpected->property->liveness &&
+                                    !depends_on_end(unexpected) &&
+                                    unexpected->finding.at < world_now(result->world);
+    bool has_failed = is_failure(result->status) && wanted == NULL && !is_violated_before;
     if (result->status == RUN_CALLBACK && !result->has_late_error && !unexpected && !wanted) {
         return false; /* the error matters more than a violation that the scenario allows */
     }
