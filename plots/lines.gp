@@ -2,7 +2,8 @@
 # other dashes for each load that they assume. The table has a block for each series (x, mean, low, high,
 # runs), then one for each published cost. Each line has its name at its end; the names are moved apart
 # if they would overlap. If they are too long, `legend` is the part of the figure with the names.
-# A series with a single row has no band, so its interval is a vertical line.
+# An empty line breaks a series at a cell without a value. A single row has no band, so the intervals of
+# such series are vertical lines, too.
 last_label = text_width(x_digits / 2.0) - 0.025 # half of it stands beside the axis
 set rmargin at screen 0.95 - (text_width(longest) > last_label ? text_width(longest) : last_label)
 # A narrow axis has room for fewer labels than gnuplot would draw. `x_span` is 0 if dasim has chosen the ticks.
@@ -31,8 +32,8 @@ if (legend > 0) { set bmargin at screen legend + text_height(4.1 + 0.9 * keys) }
 set key at screen 0.02, 0.02 + legend + note left bottom horizontal reverse Left samplen 2 width 1 textcolor rgb '#222222'
 plot for [i = 1:series] data index i - 1 using 1:3:4 with filledcurves \
         linecolor rgb series_colour(i) notitle, \
-    for [i = 1:series] data index i - 1 using 1:3:(0):(rows[i] == 1 ? $4 - $3 : 0) with vectors nohead \
-        linewidth thick(rows[i] == 1 ? 3 : 0.01) linecolor rgb series_colour(i) notitle, \
+    for [i = 1:series] data index i - 1 using 1:3:(0):(has_bars[i] ? $4 - $3 : 0) with vectors nohead \
+        linewidth thick(has_bars[i] ? 3 : 0.01) linecolor rgb series_colour(i) notitle, \
     for [i = 1:published] data index series + i - 1 using 1:2 with lines \
         dashtype 1 + published_load[i] linewidth thick(1.2) \
         linecolor rgb series_colour(published_series[i]) notitle, \

@@ -63,6 +63,8 @@ typedef struct decisions {
     const char *further;   /* the name of a further field; NULL: there is none */
     bool is_separated;     /* that field is probably an index, and is used as one */
     bool has_wrong_origin; /* the field has named a node that had not appended the value */
+    map proposed_with;     /* pair_key() of the further field and the value of a request -> 1 */
+    decision stray;        /* the first one that is not in that map; record 0: none */
 } decisions;
 
 static bool has_instances(const operation_reader *reader)
@@ -114,6 +116,7 @@ static void start(void *state, const world *w)
     self->up = g_new0(bool, world_nodes(w));
     map_init(&self->disputed, sizeof(uint64_t));
     map_init(&self->appended, sizeof(uint64_t));
+    map_init(&self->proposed_with, sizeof(uint64_t));
     const operation_reader *reader = &self->reader;
     if (reader->request && reader->indication && g_str_equal(reader->request->name, "APPEND") &&
         g_str_equal(reader->indication->name, "APPLIED")) {
@@ -131,6 +134,7 @@ static void clear(void *state)
     map_clear(&self->first);
     map_clear(&self->disputed);
     map_clear(&self->appended);
+    map_clear(&self->proposed_with);
     precedents_free(self->proposed);
     g_array_free(self->all, TRUE);
     g_free(self->up);
@@ -436,6 +440,16 @@ static void finish_validity(void *state, const world *w, finding *result)
             return;
         }
     }
+    if (self->stray.record > 0 && result->verdict == VERDICT_HOLDS) {
+        const decision *d = &self->stray;
+        char *reason =
+            g_strdup_printf("node %" PRIu32
+                            " has %s %s at %s, which was requested only with another `%s`",
+                            d->node, self->reader.indication->name,
+                            value_text_of(&self->texts, d->value).text, duration_format(d->at).text,
+                            self->further);
+        result->reason = operations_advise_index(&self->reader, self->further, reason);
+    }
     if (self->all->len > 0 && !is_tested) {
         result->reason = g_strdup("every decision is valid, because the correct nodes have "
                                   "proposed no value, or different ones");
@@ -458,6 +472,19 @@ static const char *validity_missing(const world_config *config)
                  "each is a consensus of its own, give the request a field `index`, too";
 }
 
+/* Would the decision be invalid if the further field of both operations were an index? */
+static void find_stray(decisions *self, const record *r, const operation_step *s)
+{
+    const uint64_t key =
+        pair_key(operations_field(&self->reader, r, self->further, NULL), s->value);
+    if (s->direction == DIRECTION_REQUEST) {
+        *(uint64_t *)map_at(&self->proposed_with, key) = 1;
+    } else if (self->stray.record == 0 && !map_find(&self->proposed_with, key)) {
+        self->stray =
+            (decision){.value = s->value, .at = r->at, .record = r->number, .node = r->node};
+    }
+}
+
 static bool step_validity(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
@@ -472,6 +499,9 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
     }
     operation_step s = read_step(&self->reader, r, &self->texts, &self->index_texts);
     self->has_decision |= s.direction == DIRECTION_INDICATION;
+    if (s.direction != DIRECTION_NONE && operations_share(&self->reader, self->further)) {
+        find_stray(self, r, &s);
+    }
     bool is_instance = has_instances(&self->reader);
     uint64_t key = is_instance ? pair_key((int64_t)s.index, s.value) : (uint64_t)s.value;
     if (s.direction == DIRECTION_REQUEST) {

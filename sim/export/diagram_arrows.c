@@ -350,7 +350,7 @@ static void choose_types(drawing *d)
     }
 }
 
-/* Names the late messages, or the others. Returns the number of those for which there is no room. */
+/* Names the late messages, or the others. Returns for how many there is no room. */
 static guint name_arrows(drawing *d, bool are_late)
 {
     guint without_room = 0;

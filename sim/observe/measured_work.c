@@ -16,7 +16,10 @@ struct work_counts {
     bool has_aftermath; /* messages that follow from the requests are still in flight */
     bool had_aftermath; /* ... or they were, but cannot be told from those of a later request */
     int64_t last_at;    /* the time of the last record since then */
-    bool is_cut;        /* the `duration` has ended the work */
+    uint64_t sent_before_reads; /* all messages until the first final read; UINT64_MAX: none yet */
+    int64_t last_send_at;       /* 0: there was no message after the end */
+    bool was_quiet;             /* during the second half of the time until this read */
+    bool is_cut;                /* the `duration` has ended the work */
     message_count messages[];
 };
 
@@ -44,6 +47,7 @@ static void keep_counts(metrics *m)
     struct work_counts *kept = g_malloc(sizeof *kept + size);
     *kept = (struct work_counts){.received = m->received, .lost = m->lost, .leaders = m->leaders};
     kept->answers = m->answers;
+    kept->sent_before_reads = UINT64_MAX;
     memcpy(kept->lost_by, m->lost_by, sizeof m->lost_by);
     kept->timed_requests = m->timed_requests ? m->timed_requests->len : 0;
     if (size > 0) {
@@ -97,8 +101,13 @@ void measured_work_requested(metrics *m, int64_t now)
     m->has_own_request = true;
     /* The messages of a final read must not count. */
     m->is_of_timer = is_final_read(m, now);
-    if (m->at_end_of_work) {
-        m->at_end_of_work->has_aftermath = false;
+    struct work_counts *kept = m->at_end_of_work;
+    if (kept) {
+        kept->has_aftermath = false;
+    }
+    if (kept && is_final_read(m, now) && kept->sent_before_reads == UINT64_MAX) {
+        kept->sent_before_reads = m->sent;
+        kept->was_quiet = now - kept->last_send_at > kept->last_send_at - m->work_ends_at;
     }
 }
 
@@ -113,8 +122,10 @@ void measured_work_changed(metrics *m, int64_t clients_end_at, const record *r)
     if (r->at > m->work_ends_at && m->at_end_of_work == NULL && !m->has_ended) {
         keep_counts(m);
     }
-    if (m->at_end_of_work) {
-        m->at_end_of_work->last_at = r->at;
+    struct work_counts *kept = m->at_end_of_work;
+    if (kept) {
+        kept->last_at = r->at;
+        kept->last_send_at = r->kind == RECORD_SEND ? r->at : kept->last_send_at;
     }
 }
 
@@ -153,6 +164,8 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
     }
     /* Later messages are usual, for example heartbeats. But "none" must not hide them. */
     m->sent_later = kept->is_cut || kept->had_aftermath || m->sent == 0 ? all_sent - m->sent : 0;
+    m->sent_before_reads = MAX(MIN(all_sent, kept->sent_before_reads), m->sent) - m->sent;
+    m->was_quiet_before_reads = kept->was_quiet;
     for (int i = 0; i < TIMES; i++) {
         histogram_reset(*times_of(m, i));
     }

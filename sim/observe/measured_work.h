@@ -24,6 +24,11 @@
  * one, the costs of requests can also lack the answers to them. */
 #define MISSING_DELAYS_REMARK "missing_delays"
 #define MISSING_COSTS_REMARK "missing_costs"
+/* That about an algorithm that has come to its end only after the measured time. */
+#define LATER_MESSAGES_REMARK "later_messages"
+/* Those about a measure() and a fault that the end of a run has cut short. */
+#define CUT_MEASURE_REMARK "cut_measure"
+#define SHORTENED_FAULT_REMARK "shortened_fault"
 
 void measured_work_begin(metrics *m);
 void measured_work_free(metrics *m);

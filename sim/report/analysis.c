@@ -191,8 +191,16 @@ static void take_remark(void *into, guint cell, sqlite3_stmt *row)
     for (time_kind i = 0; g_strcmp0(kind, CENSORED_REMARK) == 0 && i < TIME_KINDS; i++) {
         c->censored[i] += g_strcmp0(label, metric_find(censored_metrics[i])->title) == 0 ? runs : 0;
     }
+}
+
+static void take_gap(void *into, guint cell, sqlite3_stmt *row)
+{
+    analysis_cell *c = into;
+    (void)cell;
     for (size_t i = 0; i < ANALYSIS_GAPS; i++) {
-        c->gaps[i] += g_strcmp0(kind, analysis_gaps[i].source) == 0 ? runs : 0;
+        if (g_strcmp0((const char *)sqlite3_column_text(row, 0), analysis_gaps[i].source) == 0) {
+            c->gaps[i] += (uint64_t)sqlite3_column_int64(row, 1);
+        }
     }
 }
 
@@ -377,6 +385,10 @@ static const char select_checked[] =
 static const char select_reported[] =
     "SELECT name FROM properties WHERE id IN (SELECT property FROM verdicts WHERE cell = ?1)";
 static const char select_remarks[] = "SELECT kind, remark_label, runs FROM remarks WHERE cell = ?1";
+static const char select_remark_kinds[] = /* a run can have several remarks of one kind */
+    "SELECT k.value, count(DISTINCT r.seed) "
+    "FROM runs r, json_each(r.remarks) e, json_each(e.value, '$.kind') k WHERE r.cell = ?1 GROUP "
+    "BY 1";
 /* A fault that has happened in part does not count, see missed_faults.c. */
 #define MISSED_FAULTS                                                                              \
     "FROM runs r, json_each(r.missed_faults) k "                                                   \
@@ -505,6 +517,7 @@ static bool read_cells(store *s, analysis *a, GError **error)
                each_row(s, c->failed_seeds, i, select_failed, c->id, take_seed, error) &&
                each_row(s, &found, i, select_violations, c->id, take_violation, error) &&
                each_row(s, c, i, select_remarks, c->id, take_remark, error) &&
+               each_row(s, c, i, select_remark_kinds, c->id, take_gap, error) &&
                each_row(s, &c->missed, i, select_missed, c->id, take_count, error) &&
                each_row(s, c->missed_faults, i, select_missed_faults, c->id, take_missed_fault,
                         error) &&

@@ -22,7 +22,7 @@ typedef struct analysis_gap {
     const char *mark, *explanation; /* of a cell that takes no part in comparisons of `affected` */
     const char *affected[12];
 } analysis_gap;
-enum { ANALYSIS_GAPS = 9 };
+enum { ANALYSIS_GAPS = 12 };
 extern const analysis_gap analysis_gaps[ANALYSIS_GAPS];
 
 /* In how many runs has the nth fault of this line of the scenario not happened? */

@@ -195,6 +195,14 @@ const analysis_gap analysis_gaps[ANALYSIS_GAPS] = {
      .affected = {"message_delay_ns", "messages_received", "messages_sent", "bytes_sent",
                   "messages_per_entry", "messages_per_access", "messages_per_read",
                   "messages_per_write", "messages_per_answer"}},
+    {LATER_MESSAGES_REMARK, "sent further messages after the measured time", "cut short",
+     "the nodes have sent further messages after the measured time, until they were done. The\n"
+     "costs lack these, and take no part in comparisons. Try a longer `duration`, or more "
+     "requests.",
+     .affected = {TOTALS, "messages_per_answer"}},
+    /* Only figures name these two. Tables of remarks have them, too. */
+    {CUT_MEASURE_REMARK, "can have another value of measure() if they go on", ""},
+    {SHORTENED_FAULT_REMARK, "had a fault that ended earlier than the scenario says", ""},
 };
 
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)

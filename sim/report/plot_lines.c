@@ -302,22 +302,29 @@ bool plot_lines(const plot_frame *f, const plot_values *v, plot *p)
     bounds b = no_bounds;
     const double right = plot_axis_value(f->x, f->x->values->pdata[f->x->values->len - 1]);
     bool has_early_end = false;
-    g_string_append_printf(p->settings, "array rows[%u]\n", f->series->len);
+    g_string_append_printf(p->settings, "array has_bars[%u]\n", f->series->len);
     for (guint i = 0; i < f->series->len; i++) {
         const plot_series *series = f->series->pdata[i];
         begin_block(p, i, series->name);
         last[i] = NAN;
         guint rows = 0;
+        bool follows_gap = false, has_gap = false;
         double end = right;
         for (guint k = 0; k < series->points->len; k++) {
             const plot_point *point = &g_array_index(series->points, plot_point, k);
+            const bool has_value = v->cells[point->cell].runs > 0;
+            if (has_value && follows_gap) { /* a line would suggest a value for that cell */
+                g_string_append(p->data, "\n");
+                has_gap = true;
+            }
+            follows_gap = !has_value && rows > 0;
             double mean = append_row(p, point->x, v, point->cell, &b);
             last[i] = isnan(mean) ? last[i] : mean;
             end = isnan(mean) ? end : point->x;
             rows += !isnan(mean);
         }
         has_early_end |= end < right && f->series->len > 1;
-        g_string_append_printf(p->settings, "rows[%u] = %u\n", i + 1, rows);
+        g_string_append_printf(p->settings, "has_bars[%u] = %d\n", i + 1, rows == 1 || has_gap);
     }
     bool is_drawn = is_worth_drawing(f, v->metric, b);
     if (is_drawn) {

@@ -111,6 +111,12 @@ char *observers_why_full(const execution *x)
     return reason;
 }
 
+static void note_kind(void *result, const world *w, const record *r)
+{
+    (void)w;
+    ((run_result *)result)->epilogue_kinds |= RECORDS(r->kind);
+}
+
 void observers_attach(execution *x)
 {
     world *w = x->session->world;
@@ -122,6 +128,9 @@ void observers_attach(execution *x)
     if (x->result->metrics && !world_is_in_epilogue(w)) {
         each = metrics_observer(x->result->metrics);
         world_observe(w, &each);
+    }
+    if (world_is_in_epilogue(w)) {
+        world_observe(w, &(observer){x->result, note_kind});
     }
     if (x->result->notes) {
         each = notes_observer(x->result->notes);

@@ -88,6 +88,7 @@ typedef struct run_result {
     int64_t stopped_at;             /* ns: the time of that call; -1: there was none */
     moment_of_run epilogue;         /* it begins after this record, at this time; record 0: none */
     uint64_t epilogue_faults;       /* those of `faults` that happened in it */
+    uint32_t epilogue_kinds;        /* RECORDS() of the kinds of records in it */
     GArray *late_lines;             /* int: lines whose faults happened only in it; or NULL */
     bool has_late_error;            /* after the last record: an error, or an interrupted check */
     run_status status_before;       /* that error */

@@ -487,15 +487,21 @@ static void put_missed_faults(page *p, const run_result *r)
 }
 
 /* A fault has done less than the reader expects. Frees the details. */
-static void put_harmless(page *p, const char *label, const char *head, char *details)
+static void put_lesser_fault(page *p, const char *kind, const char *label, const char *head,
+                             char *details)
 {
     char *words = g_strconcat(head, details, NULL);
-    keep_remark(p, "harmless_fault", label, words);
+    keep_remark(p, kind, label, words);
     put_label(p, label);
     put(p, YELLOW, head);
     g_string_append_printf(p->text, "%s\n", details);
     g_free(words);
     g_free(details);
+}
+
+static void put_harmless(page *p, const char *label, const char *head, char *details)
+{
+    put_lesser_fault(p, "harmless_fault", label, head, details);
 }
 
 /* Without these lines, the verdicts would seem to cover a fault of the planned length. */
@@ -528,8 +534,9 @@ static void put_shortened_faults(page *p, const scenario *s, const run_result *r
         }
         g_string_append(details,
                         is_by_duration ? "; increase `duration`" : "; the workload had ended");
-        put_harmless(p, fault_label(f->line).text, f->is_repair ? "came early" : "was cut short",
-                     g_string_free(details, FALSE));
+        put_lesser_fault(p, SHORTENED_FAULT_REMARK, fault_label(f->line).text,
+                         f->is_repair ? "came early" : "was cut short",
+                         g_string_free(details, FALSE));
     }
     if (all->len > MISSED_MAX) {
         put(p, YELLOW, "  more faults were cut short");
@@ -692,7 +699,12 @@ static void put_epilogue(page *p, const scenario *s, const run_result *r)
             keep_remark(p, "late_fault", label,
                         "faults happened too late for the properties of dasim");
         }
-        if (*s->measures->pdata && r->no_events_left && r->epilogue.at == s->duration &&
+        /* Timers and messages that never end can be heartbeats. */
+        const uint32_t work = RECORDS(RECORD_INDICATION) |
+                              (r->no_events_left ? RECORDS(RECORD_TIMER) | RECORDS(RECORD_SEND) |
+                                                       RECORDS(RECORD_RECEIVE)
+                                                 : 0);
+        if (*s->measures->pdata && (r->epilogue_kinds & work) && r->epilogue.at == s->duration &&
             s->workload.make == NULL && s->process_count == 0) {
             keep_remark(p, "late_events", label,
                         "the nodes went on after the `duration`; a measure() sees that, but the "
@@ -754,7 +766,7 @@ static void put_remarks(page *p, const scenario *s, const run_result *r)
         put_remark(p, "cut_property", "property()", g_strdup(r->property_remark));
     }
     if (r->measure_remark) {
-        put_remark(p, "cut_measure", "measure()", g_strdup(r->measure_remark));
+        put_remark(p, CUT_MEASURE_REMARK, "measure()", g_strdup(r->measure_remark));
     }
     put_shortened_faults(p, s, r);
     put_censored_times(p, r);
@@ -821,6 +833,7 @@ const export_remark *summary_remarks(const scenario *s, const run_result *r, siz
     if (r->metrics && !measured_work_is_in_warm_up(r->metrics)) {
         put_stray_answers(&p, r->metrics);
         put_undelivered(&p, r->metrics);
+        put_later_messages(&p, r);
         put_huge_sums(&p, r->metrics);
     }
     g_string_free(p.text, TRUE);

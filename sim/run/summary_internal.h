@@ -72,6 +72,7 @@ void put_missing_measures(page *p, const scenario *s, const run_result *r);
 void put_huge_sums(page *p, const metrics *m);
 /* The part of them that counts the messages in flight at the end, if they are many. */
 void put_undelivered(page *p, const metrics *m);
+void put_later_messages(page *p, const run_result *r);
 /* The same for answers without a pending request. */
 void put_stray_answers(page *p, const metrics *m);
 

@@ -364,19 +364,41 @@ static void put_precision(page *p, const costs *c, const char *request)
     g_string_free(words, TRUE);
 }
 
-/* Without this line, the last requests would seem to be cheap, or the nodes to send nothing. */
-static void put_later_messages(page *p, const metrics *m)
+/* If the nodes stop by themselves, their later messages are no heartbeats but work that they have
+ * put off, such as further rounds or batches. Is that a large part of their costs? Locks and
+ * memories count the later messages of their requests themselves. */
+static bool has_deferred_costs(const run_result *r)
 {
-    if (m->sent_later > 0) {
-        put_label(p, "not counted");
-        append_count(p->text, m->sent_later, "message", "messages");
-        if (m->duration < 0 || m->clients_end_at < m->duration || m->work_ends_at > m->duration) {
-            g_string_append_printf(p->text, " after %s, when the measured time ended\n",
-                                   duration_format(m->work_ends_at).text);
-        } else {
-            g_string_append(p->text, " after the end of `duration`\n");
-        }
+    enum { ONE_IN = 20 };
+    const metrics *m = r->metrics;
+    const uint64_t answers = m->answers.of[RESPONSE_RESULT], later = m->sent_before_reads;
+    return (r->no_events_left || m->was_quiet_before_reads) && !m->has_lock && !m->accesses &&
+           later > 0 && later * ONE_IN >= m->sent && (answers == 0 || later > m->sent / answers);
+}
+
+/* Without this line, the last requests would seem to be cheap, or the nodes to send nothing. */
+void put_later_messages(page *p, const run_result *r)
+{
+    const metrics *m = r->metrics;
+    const bool is_remark = has_deferred_costs(r);
+    if (m->sent_later == 0 && !is_remark) {
+        return;
     }
+    GString *words = g_string_new(NULL);
+    append_count(words, m->sent_later > 0 ? m->sent_later : m->sent_before_reads, "message",
+                 "messages");
+    if (m->duration < 0 || m->clients_end_at < m->duration || m->work_ends_at > m->duration) {
+        g_string_append_printf(words, " after %s, when the measured time ended",
+                               duration_format(m->work_ends_at).text);
+    } else {
+        g_string_append(words, " after the end of `duration`");
+    }
+    if (is_remark) {
+        keep_remark(p, LATER_MESSAGES_REMARK, "not counted", words->str);
+    }
+    put_label(p, "not counted");
+    g_string_append_printf(p->text, "%s\n", words->str);
+    g_string_free(words, TRUE);
 }
 
 /* If clients wait for ever, the messages per entry or access end with the last completed one.
@@ -624,7 +646,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
     put_undelivered(p, m);
     put_precision(p, &m->lock_costs, "entry");
     put_precision(p, &m->memory_costs, "access");
-    put_later_messages(p, m);
+    put_later_messages(p, r);
     put_messages_while_waiting(p, s, m);
     put_later_delay(p, m);
     put_duplicates(p, r);

@@ -1,9 +1,10 @@
 /*
  * What can have made a timeout wrong? One run cannot prove it. So each pause and step before the
- * violation is a possible cause if it is large enough and its node was not idle. Those that fit
- * two holders of a lease are named, then the latest ones, then the clocks that changed the length of a timeout most, and then the slowest
- * message, unless a pause explains its delay. A clock that fits a wrong suspicion comes first. The
- * clock of a node that had no part in the run does not count, nor does a rate after the violation.
+ * violation is a possible cause if it is large enough and its node was not idle. Those that fit two
+ * holders of a lease are named first, then the latest ones, then the clocks that changed the length
+ * of a timeout most, and then the slowest message, unless a pause explains its delay. A clock that
+ * fits a wrong suspicion comes before all of them. The clock of a node that had no part in the run
+ * does not count, nor does a rate after the violation.
  * The last one is a message that is not delivered at the end, if it is already slower.
  * A message, or a pause that has ended, counts only if it overlaps the wait for a timeout.
  */
@@ -715,7 +716,8 @@ static int compare_faults(const void *left, const void *right)
                                               : (f < g) - (f > g);
 }
 
-/* A ranked_fault for each pause, step or slow period that can matter, the likeliest first. To be freed. */
+/* A ranked_fault for each pause, step or slow period that can matter, the likeliest first.
+ * To be freed. */
 static GArray *rank_faults(const timing *of_clocks, const run_result *r, moment_of_run until)
 {
     uint32_t count;

@@ -76,14 +76,22 @@ static void list_keys(const char *const *keys, char list[KEYS_SIZE])
     }
 }
 
-/* The table in which a key belongs that is directly in scenario { ... } by mistake, or NULL. */
-static const char *home_of(const char *key)
+/* Where a key belongs that is in this table by mistake, or NULL. */
+static const char *home_of(const char *table, const char *key)
 {
-    static const char *const of_links[] = {"latency", "loss", "fifo", "bandwidth", NULL};
-    static const char *const of_clients[] = {"think", "hold", "entries", NULL};
-    return is_known(key, of_links)     ? "links = { ... }"
-           : is_known(key, of_clients) ? "workload = lock_clients { ... }"
-                                       : NULL;
+    static const struct {
+        const char *table, *keys[5], *home;
+    } homes[] = {
+        {"scenario", {"latency", "loss", "fifo", "bandwidth"}, "links = { ... }"},
+        {"scenario", {"think", "hold", "entries"}, "workload = lock_clients { ... }"},
+        {"p:attach", {"size", "words", "length"}, "channel.shared_memory { words = 100 }"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(homes); i++) {
+        if (strcmp(table, homes[i].table) == 0 && is_known(key, homes[i].keys)) {
+            return homes[i].home;
+        }
+    }
+    return NULL;
 }
 
 static void fail_key(const reader *r, const wrong_key *wrong, const char *const *keys, bool lists)
@@ -109,9 +117,9 @@ static void fail_key(const reader *r, const wrong_key *wrong, const char *const 
                          : ", which has no keys",
                 follows_gap ? "; an earlier entry is nil or missing, and that ends a list" : "");
     }
-    if (strcmp(r->name, "scenario") == 0 && home_of(wrong->name)) {
-        fail_at(r->L, line, "unknown key %s %s; it belongs in %s", name, table,
-                home_of(wrong->name));
+    if (home_of(r->name, wrong->name)) {
+        fail_at(r->L, line, "unknown %s %s %s; it belongs in %s", kind, name, table,
+                home_of(r->name, wrong->name));
     }
     if (wrong->is_name && did_you_mean(wrong->name, keys, hint)[0]) {
         fail_at(r->L, line, "unknown %s %s %s%s", kind, name, table, hint);

@@ -183,6 +183,10 @@ Test (explain_figures, a_measure_that_sees_more_than_the_metrics_gets_a_remark) 
     expect_words("measure('n', 'x', function(run) return run.nodes[0].n end) " TICKING(
                      "me.n = me.n + 1 if me.n < 5 then me:arm('t', '10ms') end", "duration = '1s'"),
                  "late_events", false);
+    expect_words("measure('n', 'x', function(run) return run.nodes[0].n end) " TICKING(
+                     "me.n = 1", "duration = '1s', faults = { at('1ms', set_links({ loss = '1%' }, "
+                                 "{ lasts = '5s' })) }"),
+                 "late_events", false);
 }
 
 Test (explain_figures, a_refusal_that_counts_as_a_success_is_named) {

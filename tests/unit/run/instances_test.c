@@ -251,6 +251,12 @@ Test (instances, an_index_with_another_name_gives_no_false_verdict) {
     judge("termination", BEGIN_TX, TWO_BEGINS "d(0, 2, 8) d(1, 2, 8)", VERDICT_HOLDS, NULL);
 }
 
+Test (instances, validity_names_a_field_that_can_be_an_index) {
+    judge("validity", "PROPOSE = { slot = 0, value = 0 }", "DECIDE = { slot = 0, value = 0 }",
+          "step(0, 'PROPOSE', { slot = 1, value = 7 }) step(0, 'DECIDE', { slot = 2, value = 7 })",
+          VERDICT_HOLDS, "requested only with another `slot`; if `slot` tells decisions apart");
+}
+
 Test (instances, a_ballot_hides_no_disagreement) {
 #define BALLOT "DECIDE = { ballot = 0, value = 0 }"
 #define TWO_BALLOTS                                                                                \
