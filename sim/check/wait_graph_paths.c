@@ -193,7 +193,10 @@ typedef struct cycle_search {
     uint32_t start;
     bool has_replaced; /* edges to such holders count, too */
     map since;         /* client -> moment_of_run: from then on, edges lead to it from `start` */
-    GArray *queue;     /* uint32_t: clients whose moment has changed */
+    /* All writers of a resource wait for the same holders, and so do all its readers. Such a group
+     * -> the earliest record with which its edges were followed. */
+    map followed;
+    GArray *queue; /* uint32_t: clients whose moment has changed */
 } cycle_search;
 
 /* Follows all edges of a client that can be reached since this moment. */
@@ -204,16 +207,21 @@ static void follow_edges(const wait_graph *self, cycle_search *s, uint32_t id,
     for (uint32_t i = 0; i < c->wanted.count; i++) {
         const wait_edge edge = {id, c->wanted.members[i].id};
         const set *holders = &self->holders[edge.resource];
-        moment_of_run write = {0};
-        for (uint32_t k = 0; k < holders->count; k++) {
+        moment_of_run asked = reached, write = {0};
+        take_later(&asked, c->wanted.members[i].since);
+        const uint64_t group =
+            (uint64_t)edge.resource << 1 | wait_graph_node_reads(self, c->node, edge.resource);
+        int64_t followed = INT64_MAX;
+        map_get(&s->followed, group, &followed);
+        for (uint32_t k = 0; (int64_t)asked.record < followed && k < holders->count; k++) {
             const member *holder = &holders->members[k];
             if (!wait_graph_waits(self, holder->id) ||
                 !wait_graph_waits_for(self, id, holder->id, edge.resource) ||
                 !(s->has_replaced || still_blocks(self, holder, c->node))) {
                 continue;
             }
-            moment_of_run since = reached;
-            take_later(&since, c->wanted.members[i].since);
+            map_put(&s->followed, group, (int64_t)asked.record);
+            moment_of_run since = asked;
             take_later(&since, holder->since);
             if (wait_graph_both_read(self, edge, holder->id)) {
                 write = write.record > 0 ? write : wait_graph_oldest_write(self, edge.resource);
@@ -233,6 +241,7 @@ static moment_of_run cycle_since(const wait_graph *self, uint32_t start, bool ha
 {
     cycle_search s = {start, has_replaced, .queue = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
     map_init(&s.since, sizeof(moment_of_run));
+    map_init(&s.followed, sizeof(int64_t));
     follow_edges(self, &s, start, (moment_of_run){0});
     for (guint next = 0; next < s.queue->len; next++) {
         const uint32_t id = g_array_index(s.queue, uint32_t, next);
@@ -240,6 +249,7 @@ static moment_of_run cycle_since(const wait_graph *self, uint32_t start, bool ha
     }
     const moment_of_run since = *(const moment_of_run *)map_at(&s.since, start);
     map_clear(&s.since);
+    map_clear(&s.followed);
     g_array_free(s.queue, TRUE);
     return since;
 }

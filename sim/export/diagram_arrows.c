@@ -151,16 +151,26 @@ static box square_around(int64_t x, int64_t y, int64_t size)
     return (box){x - size, y - size, x + size, y + size};
 }
 
-/* The mark of a changed message is near the end of the arrow; its label is in the middle. */
-static box mark_of_change(const segment *path)
+/* A mark stands between the line of the receiver and the one before it, never on another line.
+ * `quarters`: of that distance, from the end of the arrow. */
+static box mark_on(const drawing *d, const segment *path, int64_t quarters, int64_t size)
 {
-    return square_around((path->x1 + 3 * path->x2) / 4, (path->y1 + 3 * path->y2) / 4, SQUARE_SIZE);
+    const int64_t dy = path->y2 - path->y1, whole = 4 * MAX(ABS(dy), d->step),
+                  part = quarters * d->step;
+    return square_around(path->x2 - (path->x2 - path->x1) * part / whole,
+                         path->y2 - dy * part / whole, size);
+}
+
+static box mark_of_change(const drawing *d, const segment *path)
+{
+    return mark_on(d, path, 1, SQUARE_SIZE);
 }
 
 /* No label may hide that a message was lost or changed. */
 static void reserve_marks(drawing *d, const message_arrow *message, const segment *path)
 {
-    const box cross = square_around(path->x2, path->y2, CROSS_SIZE), change = mark_of_change(path);
+    const box cross = square_around(path->x2, path->y2, CROSS_SIZE),
+              change = mark_of_change(d, path);
     g_array_append_vals(d->taken, &cross, message->fate == MESSAGE_LOST);
     g_array_append_vals(d->taken, &change, message->is_changed);
 }
@@ -252,13 +262,12 @@ void diagram_draw_arrows(drawing *d)
         }
         d->needs_legend[style] = true;
         if (arrow_at(d, i)->is_changed) {
-            const box mark = mark_of_change(path);
+            const box mark = mark_of_change(d, path);
             diagram_rectangle(d, DIAGRAM_MARK, &mark);
             d->needs_legend[DIAGRAM_MARK] = true;
         }
         if (d->types[0] && arrow_at(d, i)->is_duplicate) {
-            const box mark =
-                square_around((path->x1 + path->x2) / 2, (path->y1 + path->y2) / 2, COPY_SIZE);
+            const box mark = mark_on(d, path, 2, COPY_SIZE);
             diagram_rectangle(d, DIAGRAM_DUPLICATE, &mark);
             d->needs_legend[DIAGRAM_DUPLICATE] = true;
         }

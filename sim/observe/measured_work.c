@@ -18,7 +18,7 @@ struct work_counts {
     int64_t last_at;    /* the time of the last record since then */
     uint64_t sent_before_reads; /* all messages until the first final read; UINT64_MAX: none yet */
     int64_t last_send_at;       /* 0: there was no message after the end */
-    bool was_quiet;             /* during the second half of the time until this read */
+    bool was_quiet;             /* see was_quiet_before_reads */
     bool is_cut;                /* the `duration` has ended the work */
     message_count messages[];
 };
@@ -107,7 +107,7 @@ void measured_work_requested(metrics *m, int64_t now)
     }
     if (kept && is_final_read(m, now) && kept->sent_before_reads == UINT64_MAX) {
         kept->sent_before_reads = m->sent;
-        kept->was_quiet = now - kept->last_send_at > kept->last_send_at - m->work_ends_at;
+        kept->was_quiet = now - kept->last_send_at > kept->last_send_at;
     }
 }
 

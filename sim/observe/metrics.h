@@ -54,8 +54,9 @@ typedef struct metrics {
     /* Messages to other nodes, of all components. */
     uint64_t sent, received, lost;
     uint64_t sent_later; /* after `work_ends_at`; only if a `duration` ended it, or `sent` is 0 */
-    uint64_t sent_before_reads;  /* after `work_ends_at` in any case, but before the final reads */
-    bool was_quiet_before_reads; /* none of them was sent in the second half of that time */
+    uint64_t sent_before_reads; /* after `work_ends_at` in any case, but before the final reads */
+    /* No message was sent in the second half of the run until then, so none is periodic. */
+    bool was_quiet_before_reads;
     uint64_t lost_by[REASON_KINDS]; /* by record_reason */
     histogram *delay;               /* from SEND to the first RECEIVE */
 

@@ -1,5 +1,6 @@
 /* Metrics in the summary: lines that combine several of them, then a line for each other metric,
  * then a table of durations. */
+#include "run/session.h"
 #include "run/summary.h"
 #include "run/summary_internal.h"
 
@@ -366,14 +367,18 @@ static void put_precision(page *p, const costs *c, const char *request)
 
 /* If the nodes stop by themselves, their later messages are no heartbeats but work that they have
  * put off, such as further rounds or batches. Is that a large part of their costs? Locks and
- * memories count the later messages of their requests themselves. */
+ * memories count the later messages of their requests themselves. An endless fault, or a repair
+ * at the end of the workload, causes messages that belong to no measured work. */
 static bool has_deferred_costs(const run_result *r)
 {
     enum { ONE_IN = 20 };
     const metrics *m = r->metrics;
     const uint64_t answers = m->answers.of[RESPONSE_RESULT], later = m->sent_before_reads;
-    return (r->no_events_left || m->was_quiet_before_reads) && !m->has_lock && !m->accesses &&
-           later > 0 && later * ONE_IN >= m->sent && (answers == 0 || later > m->sent / answers);
+    const bool has_other_cause =
+        r->stop_from > 0 || faults_last_beside_endless(r->session->faults) < INT64_MAX;
+    return (r->no_events_left || m->was_quiet_before_reads) && !has_other_cause && !m->has_lock &&
+           !m->accesses && later > 0 && later * ONE_IN >= m->sent &&
+           (answers == 0 || later > m->sent / answers);
 }
 
 /* Without this line, the last requests would seem to be cheap, or the nodes to send nothing. */

@@ -415,14 +415,20 @@ static moment_of_run end_of_sole_hold(const run_result *r, uint32_t node, moment
     return until;
 }
 
+/* Only the roles at the end are known, and a node that is down has none. */
+static bool can_be_coordinator(const timing *t, const run_result *r, uint32_t node)
+{
+    return !world_is_up(r->world, node) ||
+           world_plays_role(r->world, node, t->component, "coordinator", 0);
+}
+
 static bool fits_lease(const timing *t, const run_result *r, moment_of_run until,
                        const wrong_clock *c)
 {
     const uint32_t holder = t->drift >= 0 ? first_holder(r, until) : NOBODY;
     return holder != NOBODY &&
-           (c->length > c->timeout
-                ? c->node == holder
-                : world_plays_role(r->world, c->node, t->component, "coordinator", 0));
+           (c->length > c->timeout ? c->node == holder
+                                   : c->node != holder && can_be_coordinator(t, r, c->node));
 }
 
 /* At most one wrong_clock for each node: the likely ones first, and then by the size of their
@@ -694,7 +700,7 @@ static bool fault_fits_lease(const timing *t, const timing_fault *f, const run_r
         return false;
     }
     return f->kind == TIMING_STEP && f->amount > 0
-               ? world_plays_role(r->world, f->node, t->component, "coordinator", 0)
+               ? f->node != holder && can_be_coordinator(t, r, f->node)
                : f->node == holder;
 }
 

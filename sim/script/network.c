@@ -194,17 +194,6 @@ static void check_side_of_rate(lua_State *L, const char *name, uint32_t mask, bo
     }
 }
 
-/* `symmetric` makes two draws equal, but gives no base to the other direction. */
-static void check_symmetry(lua_State *L, const char *name, uint32_t keys, bool both,
-                           const target_plan *from, const target_plan *to)
-{
-    const bool are_all = from->target.kind == TARGET_ANY && to->target.kind == TARGET_ANY;
-    if (keys & LINK_BIT(LINK_SYMMETRIC) && keys & LINK_BIT(LINK_BASE) && !both && !are_all) {
-        fail_at(L, line_of_caller(L),
-                "%s(): symmetric = true needs the base in both directions; add both = true", name);
-    }
-}
-
 /* link(from, to, { ... }) */
 static int make_link(lua_State *L)
 {
@@ -219,7 +208,6 @@ static int make_link(lua_State *L)
     read_switch(&r, "both", &h->both);
     check_side_of_rate(L, "link", h->both ? keys_in_effect(&h->quality, h->mask) : h->mask, h->both,
                        &h->from, &h->to);
-    check_symmetry(L, "link", keys_in_effect(&h->quality, h->mask), h->both, &h->from, &h->to);
     return 1;
 }
 
@@ -382,10 +370,9 @@ static int make_quality(lua_State *L)
         check_ends(L, plan->line, "set_links", &plan->who, &plan->whom);
         read_switch(&options, "both", &plan->action.both);
         const action *a = &plan->action;
-        const uint32_t in_effect = keys_in_effect(&a->quality, a->quality_mask);
-        check_side_of_rate(L, "set_links", a->both ? in_effect : a->quality_mask, a->both,
-                           &plan->who, &plan->whom);
-        check_symmetry(L, "set_links", in_effect, a->both, &plan->who, &plan->whom);
+        check_side_of_rate(L, "set_links",
+                           a->both ? keys_in_effect(&a->quality, a->quality_mask) : a->quality_mask,
+                           a->both, &plan->who, &plan->whom);
     }
     return 1;
 }

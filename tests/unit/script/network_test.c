@@ -95,7 +95,7 @@ Test (network, every_key_is_known_wherever_links_are_described) {
         g_strdup_printf("links = %s, faults = { at(\"1s\", set_links(%s)) }", keys->str, keys->str);
     scenario *all = load_parts(parts);
     g_free(parts);
-    parts = g_strdup_printf("links = { link(0, 1, { both = true, %s) }", keys->str + 1);
+    parts = g_strdup_printf("links = { link(0, 1, %s) }", keys->str);
     scenario *some = load_parts(parts);
     link_quality changed = {0};
     const action *a = &g_array_index(all->faults, fault, 0).action;
