@@ -4,10 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
+static const char *const units[] = {"ns", "us", "ms", "s"};
+
 /* With up to `more` additional digits. */
 static duration_text format(int64_t ns, int more)
 {
-    static const char *const units[] = {"ns", "us", "ms", "s"};
     const char *sign = ns < 0 ? "-" : "";
     uint64_t size = ns < 0 ? -(uint64_t)ns : (uint64_t)ns;
     uint64_t unit = 1;
@@ -56,4 +57,22 @@ duration_text duration_format_beside(int64_t ns, int64_t other)
         more++;
     }
     return format(ns, more);
+}
+
+int64_t duration_read(const char *text)
+{
+    enum { DIGITS_MAX = 18 };
+    const size_t whole = strspn(text, "0123456789"), length = strspn(text, "0123456789.");
+    __int128 value = 0, divisor = 1;
+    for (size_t i = 0; i < length && i < DIGITS_MAX; i++) {
+        value = text[i] == '.' ? value : value * 10 + (text[i] - '0');
+        divisor *= i > whole ? 10 : 1;
+    }
+    for (size_t i = 0; text[length] == ' ' && i < sizeof units / sizeof *units;
+         i++, value *= 1000) {
+        if (strncmp(text + length + 1, units[i], strlen(units[i])) == 0) {
+            return value / divisor < INT64_MAX ? (int64_t)(value / divisor) : INT64_MAX;
+        }
+    }
+    return 0;
 }

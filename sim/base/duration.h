@@ -16,6 +16,9 @@ duration_text duration_format(int64_t ns);
 /* The same for a duration that the reader compares with `other`. If they differ but would look
  * equal, it has as many more digits as are needed. Print `other` with this function, too. */
 duration_text duration_format_beside(int64_t ns, int64_t other);
+/* The value of such a text at the start of `text`, as it was rounded; 0 if there is none, or it is
+ * negative. */
+int64_t duration_read(const char *text);
 
 /* The time that is `after` >= 0 ns later than `at`; INT64_MAX, which means never, if it cannot be
  * represented. */

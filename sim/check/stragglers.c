@@ -27,6 +27,7 @@ typedef struct node_state {
     bool is_paused;
     moment_of_run sent; /* of the last message that it has handled; record 0: a timer came later */
     int64_t handled_at;
+    int64_t slow; /* ns that a fault adds to each of its events */
 } node_state;
 
 struct stragglers {
@@ -128,6 +129,8 @@ void stragglers_record(stragglers *s, const record *r)
         on_timer(s, r);
     } else if (r->kind == RECORD_CLOCK) {
         on_clock(s, r);
+    } else if (r->kind == RECORD_SLOW) {
+        memcpy(&s->nodes[r->node].slow, r->body, MIN(r->size, sizeof(int64_t)));
     } else if (RECORDS(r->kind) & STRAGGLER_RECORDS) {
         s->nodes[r->node].is_paused = r->kind == RECORD_PAUSE;
     }
@@ -213,6 +216,26 @@ static void append_set_back(const stragglers *s, moment_of_run read, GString *re
     }
 }
 
+/* A timer that waits at a busy node has no record. So a node or disk that is still slow excuses a
+ * miss if one of its steps takes more than half of the wait. */
+static bool append_slow_node(const stragglers *s, const world *w, moment_of_run read,
+                             GString *reason)
+{
+    const int64_t half = (read.at - s->acknowledged_at) / 2;
+    for (uint32_t node = 0; world_nodes(w) > 1 && node < world_nodes(w); node++) {
+        const int64_t step = s->nodes[node].slow, sync = world_sync_time(w, node);
+        if (world_is_up(w, node) && MAX(step, sync) > half) {
+            g_string_append_printf(
+                reason,
+                "; each %s of node %" PRIu32
+                " takes %s, which can delay its timers: read later (`final_read`)",
+                step > sync ? "step" : "sync", node, duration_format(MAX(step, sync)).text);
+            return true;
+        }
+    }
+    return false;
+}
+
 finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader,
                          moment_of_run read, moment_of_run answer, GString *reason)
 {
@@ -221,7 +244,8 @@ finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint3
     } else if (end.hides_messages) {
         g_string_append(reason, "; a message can still have been in flight");
     } else if (!append_straggler(s, w, reader, read,
-                                 "was not delivered yet: read later (`final_read`)", reason)) {
+                                 "was not delivered yet: read later (`final_read`)", reason) &&
+               !append_slow_node(s, w, read, reason)) {
         append_set_back(s, read, reason);
         return finding_at_end(end, answer.record, answer.at, reason);
     }

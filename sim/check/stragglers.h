@@ -28,15 +28,15 @@ void stragglers_free(stragglers *s);
 /* The kinds that stragglers_record() needs. It ignores the others. */
 #define STRAGGLER_RECORDS                                                                          \
     (MESSAGE_RECORDS | RECORDS(RECORD_TIMER) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_RESUME) |    \
-     RECORDS(RECORD_CRASH) | RECORDS(RECORD_CLOCK))
+     RECORDS(RECORD_CRASH) | RECORDS(RECORD_CLOCK) | RECORDS(RECORD_SLOW))
 void stragglers_record(stragglers *s, const record *r);
 void stragglers_acknowledge(stragglers *s, const record *r);
 
 /* The finding about a final read that misses a change, as finding_at_end() makes it. But if the
  * read has a straggler, it is inconclusive and names the oldest one, if possible of those that
  * were sent before the read, and to the node `reader`. So it is if this node is paused: its client
- * may not have finished. A violation names a clock that was set back far enough to delay a timer
- * until the read. Frees `reason`. */
+ * may not have finished; or if a node is very slow. A violation names a clock that was set back far
+ * enough to delay a timer until the read. Frees `reason`. */
 finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader,
                          moment_of_run read, moment_of_run answer, GString *reason);
 

@@ -17,6 +17,8 @@
 
 const char *const stable_loss_names[] = {"kept", "lost", "unsynced lost", "torn", NULL};
 
+#define SYNC_TAKES ": each sync takes " /* in the note about a fault; a trace has only this text */
+
 /* Before the copy of the stable storage of each node. */
 typedef struct node_disk {
     disk_config config;
@@ -261,7 +263,7 @@ void world_disk(world *w, uint32_t node, const disk_config *config)
     disk_of(w, node)->config = *config;
     char text[128], slow[56] = "", fails[48] = "";
     if (config->slow > 0) {
-        snprintf(slow, sizeof slow, ": each sync takes %s", duration_format(config->slow).text);
+        snprintf(slow, sizeof slow, SYNC_TAKES "%s", duration_format(config->slow).text);
     }
     if (config->fails > 0) {
         enum { PERCENT = 10000000, PPM = 1000 }; /* in ppb */
@@ -411,7 +413,10 @@ void disk_follow(world *w, const record *note)
     if (can_be_fault && (is_full || strcmp(text, "the disk works again") == 0 ||
                          strstr(text, "the disk has a fault") == text)) {
         disks_need(w);
-        disk_of(w, note->node)->config.full = is_full || strstr(text, " 100 % of all syncs fail");
+        disk_config *config = &disk_of(w, note->node)->config;
+        const char *slow = strstr(text, SYNC_TAKES);
+        config->full = is_full || strstr(text, " 100 % of all syncs fail");
+        config->slow = slow ? duration_read(slow + strlen(SYNC_TAKES)) : 0;
     } else if (strcmp(text, SYNC_FAILS) == 0 && world_disk_is_broken(w, note->node)) {
         disk_of(w, note->node)->has_failed = true;
     }

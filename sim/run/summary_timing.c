@@ -688,20 +688,33 @@ static bool has_delayed(const timing_fault *pause, const run_result *r, slow_mes
            pause->amount >= m.sent_at - pause->since.at;
 }
 
+/* The violation up to `until` with two holders of a resource; NULL: there is none. */
+static const finding *find_two_holders(const run_result *r, moment_of_run until)
+{
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const finding *f = &g_array_index(r->verdicts, run_verdict, i).finding;
+        if (f->holder > 0 && f->verdict == VERDICT_VIOLATED && f->record <= until.record) {
+            return f;
+        }
+    }
+    return NULL;
+}
+
 /* Can the fault have let the first of two holders keep its lease for longer than the coordinator
  * thought? It must fall into the time of the last two leases. */
 static bool fault_fits_lease(const timing *t, const timing_fault *f, const run_result *r,
                              moment_of_run until)
 {
-    const uint32_t holder = first_holder(r, until);
+    const finding *both = find_two_holders(r, until);
     const int64_t lease = MAX(duration_named(t->config, "lease"), t->timeout);
     const int64_t end = duration_after(f->since.at, f->kind == TIMING_STEP ? 0 : f->amount);
-    if (holder == NOBODY || (until.at - end) / 2 > lease) {
+    if (both == NULL || f->since.at > both->at || (both->at - end) / 2 > lease) {
         return false;
     }
+    const bool is_of_holder = f->node == both->holder - 1;
     return f->kind == TIMING_STEP && f->amount > 0
-               ? f->node != holder && can_be_coordinator(t, r, f->node)
-               : f->node == holder;
+               ? !is_of_holder && can_be_coordinator(t, r, f->node)
+               : is_of_holder;
 }
 
 typedef enum fault_rank { FITS_LEASE, IS_LARGE, IS_SHORT } fault_rank;

@@ -262,6 +262,19 @@ static void put_paused_workload(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* Failed reads can be the reason of this verdict. */
+static bool lacks_final_reads(const run_result *r)
+{
+    bool lacks = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        lacks |= v->finding.verdict == VERDICT_INCONCLUSIVE &&
+                 (v->property == &every_value_read || v->property == &exact_sum ||
+                  v->property == &polls_catch_up);
+    }
+    return lacks;
+}
+
 /* For these properties, a read without a result is no mistake, but it shows nothing. */
 static void put_failed_reads(page *p, const scenario *s, const run_result *r)
 {
@@ -269,7 +282,7 @@ static void put_failed_reads(page *p, const scenario *s, const run_result *r)
                  holds_for_user(s, r, &strictly_serializable) ||
                  holds_for_user(s, r, &snapshot_isolation) ||
                  holds_for_user(s, r, &read_committed) || holds_by_final_reads(s, r);
-    uint64_t count = holds && s->workload.make == request_clients_make
+    uint64_t count = (holds || lacks_final_reads(r)) && s->workload.make == request_clients_make
                          ? request_clients_failed_reads(r->session->load, r->world)
                          : 0;
     if (count > 0) {

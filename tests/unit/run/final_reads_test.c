@@ -563,6 +563,38 @@ Test (final_reads, do_not_blame_gossip_whose_timer_has_waited_at_a_busy_node) {
     expect_gossip(G_COUNTER("me.id > 0", "nodes = 12, service_time = '50ms'"), VERDICT_VIOLATED);
 }
 
+/* A node tells its part 100 ms after a change. `read`: the answer to READ. */
+#define SYNCED_COUNTER(read, wait, keys)                                                           \
+    "local a = algorithm { name = 'a', provides = 's', promises = { 'exact_sum' }, "               \
+    "requests = { ADD = { value = 0 }, READ = {} }, stable = { part = per_node(0) }, "             \
+    "indications = { ADD_OK = {}, READ_OK = { value = 0 }, READ_UNCERTAIN = {} }, "                \
+    "messages = { G = { value = 0 } }, "                                                           \
+    "answers = { ADD = 'ADD_OK', READ = { 'READ_OK', 'READ_UNCERTAIN' } }, on_request = { "        \
+    "ADD = function(me, m) me.part[me.id] = me.part[me.id] + m.value me:sync() "                   \
+    "me:arm('t', '100ms') me:indicate('ADD_OK') end, "                                             \
+    "READ = function(me) me:indicate(" read ") end }, "                                            \
+    "on_message = { G = function(me, m) me.part[m.from] = m.value end }, "                         \
+    "on_timer = { t = function(me) me:broadcast('G', { value = me.part[me.id] }) end } } "         \
+    "return scenario { nodes = 2, run = a {}, "                                                    \
+    "workload = request_clients { requests = 5, think = '10ms', final_read = '" wait "' }, " keys  \
+    " }"
+#define SUM "'READ_OK', { value = me.part[0] + me.part[1] }"
+#define SLOW_DISK "faults = { at(0, disk(1, { slow = '2s' })) }"
+
+Test (final_reads, do_not_blame_gossip_whose_timer_waits_for_a_slow_disk) {
+    expect_gossip(SYNCED_COUNTER(SUM, "1s", SLOW_DISK), VERDICT_INCONCLUSIVE);
+    expect_gossip(SYNCED_COUNTER(SUM, "9s", SLOW_DISK), VERDICT_HOLDS);
+    expect_gossip(SYNCED_COUNTER("'READ_OK', { value = me.part[0] }", "9s", SLOW_DISK),
+                  VERDICT_VIOLATED);
+}
+
+Test (final_reads, that_are_all_uncertain_get_a_remark) {
+    outcome o = perform(SYNCED_COUNTER("'READ_UNCERTAIN'", "1s", ""), 1, NULL);
+    cr_expect(strstr(o.result->remarks, "2 final reads ended without a result"), "%s",
+              o.result->remarks);
+    outcome_clear(&o);
+}
+
 Test (final_reads, are_judged_beside_an_idle_server) {
     expect_gossip(G_COUNTER("false", "nodes = 3, processes = { process(0, function(p) p:serve() "
                                      "while true do p:sleep('100ms') end end) }"),
