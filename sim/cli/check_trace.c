@@ -163,7 +163,7 @@ static void judge(checking *c)
     run_end how = end_of_status(export_last_status(end));
     how.has_events = end->has_events;
     how.unrecorded = end->unrecorded;
-    how.cuts_event |= is_incomplete(end); /* a frame can end with any record */
+    how.cuts_event |= end->is_halted || is_incomplete(end); /* a frame can end with any record */
     checker_finish(c->checker, c->world, how, c->verdicts);
     withdraw_contradictions(c);
     verdicts_name_processes(c->verdicts, end->names, end->name_count);

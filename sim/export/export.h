@@ -110,12 +110,13 @@ typedef struct export_end {
     uint64_t events;
     const char *digest; /* 32 hexadecimal digits; "" if unknown */
     run_status status;
-    bool has_late_error;          /* after the last record: an error, or an interrupted check */
-    run_status status_before;     /* that error; the verdicts depend on this status */
-    const char *explanation;      /* why the run ended before its workload was complete; or NULL */
-    bool settled;                 /* the run lasted long enough to check liveness */
-    bool has_events;              /* events were pending at the end */
-    int64_t worked_until;         /* ns, see metrics_end() */
+    bool has_late_error;      /* after the last record: an error, or an interrupted check */
+    run_status status_before; /* that error; the verdicts depend on this status */
+    const char *explanation;  /* why the run ended before its workload was complete; or NULL */
+    bool settled;             /* the run lasted long enough to check liveness */
+    bool has_events;          /* events were pending at the end */
+    bool is_halted;           /* a limit has stopped the run within an event, see world_halt() */
+    int64_t worked_until;     /* ns, see metrics_end() */
     int64_t clients_stopped_from; /* ns, see world_clients_stopped_from() */
     bool has_fault;               /* before the epilogue */
     int64_t first_fault_at;       /* ns, see metrics_note_fault() */

@@ -568,6 +568,9 @@ static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts
         end->clients_stopped_from =
             (int64_t)code_number(c, (uint64_t)end->clients_stopped_from, INT64_MAX);
     }
+    if (has_more(c)) {
+        end->is_halted = code_bool(c, end->is_halted);
+    }
 }
 
 static void code_end(coder *c, export_end *end)

@@ -245,9 +245,11 @@ static void remember_fault(sequence *s, const world *w, const record *r)
     if (r->kind == RECORD_LINKS && window_concerns(s->window, w, r)) {
         uint64_t cuts = 0;
         world_each_cut(w, count_cut, &cuts);
-        s->outage = world_is_split(w) ? "the network is still split"
-                    : cuts > 0        ? "links are still cut"
-                                      : NULL;
+        s->outage = world_is_split(w) && cuts > 0
+                        ? "the network is still split, and links are still cut"
+                    : world_is_split(w) ? "the network is still split"
+                    : cuts > 0          ? "links are still cut"
+                                        : NULL;
     } else if (r->node < NODES_MAX && (r->kind == RECORD_BOOT || r->kind == RECORD_RESUME)) {
         s->absences[r->node] = NULL;
     } else if (r->node < NODES_MAX && (r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE) &&

@@ -138,6 +138,7 @@ export_end run_end_of(const scenario *s, const run_result *r)
         .explanation = utf8_copy(r->explanation),
         .settled = r->settled,
         .has_events = !r->no_events_left,
+        .is_halted = world_is_halted(r->world),
         .worked_until = r->worked_until,
         .clients_stopped_from = world_clients_stopped_from(r->world),
         .has_fault = r->has_fault,

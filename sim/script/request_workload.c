@@ -60,12 +60,6 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
                 "{ key = 0, value = 0 }",
                 stack_component_name(&out->world, found.component).text);
     }
-    if (config->negative && strcmp(found.name, "ADD") != 0) {
-        fail_at(
-            L, h->head.line,
-            "request_clients.negative is only for a counter, but the clients of %s use %s, not ADD",
-            stack_component_name(&out->world, found.component).text, found.name);
-    }
     if (out->world.resources > 1 && out->world.stack_size == 1 &&
         external_is_algorithm(out->world.stack[0].algorithm)) {
         fail_at(L, h->head.line,

@@ -280,8 +280,7 @@ return scenario {
   nodes = 4, run = algorithms[property_name] {},
   links = { latency = uniform("1ms", "9ms"), duplicate = "5%", fifo = true },
   workload = request_clients {
-    think = exponential("20ms"), requests = 15, reads = "20%",
-    negative = algorithms[property_name] == counter,
+    think = exponential("20ms"), requests = 15, reads = "20%", negative = true,
   },
   expect = expect,
 }
