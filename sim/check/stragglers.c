@@ -25,6 +25,7 @@ typedef struct clock_step {
 
 typedef struct node_state {
     bool is_paused;
+    bool has_worked;    /* it has handled a message or a timer, or acknowledged a change */
     moment_of_run sent; /* of the last message that it has handled; record 0: a timer came later */
     int64_t handled_at;
     int64_t slow; /* ns that a fault adds to each of its events */
@@ -119,6 +120,9 @@ static void on_clock(stragglers *s, const record *r)
 
 void stragglers_record(stragglers *s, const record *r)
 {
+    if (r->kind == RECORD_RECEIVE || r->kind == RECORD_TIMER) {
+        s->nodes[r->node].has_worked = true;
+    }
     if (r->kind == RECORD_SEND) {
         on_send(s, r);
     } else if (r->kind == RECORD_RECEIVE) {
@@ -139,6 +143,7 @@ void stragglers_record(stragglers *s, const record *r)
 void stragglers_acknowledge(stragglers *s, const record *r)
 {
     s->acknowledged_at = r->at;
+    s->nodes[r->node].has_worked = true;
     g_array_set_size(s->late, 0);
 }
 
@@ -216,15 +221,25 @@ static void append_set_back(const stragglers *s, moment_of_run read, GString *re
     }
 }
 
+static bool has_timers(const world_config *config)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        has |= config->stack[i].algorithm->timers && config->stack[i].algorithm->timers[0];
+    }
+    return has;
+}
+
 /* A timer that waits at a busy node has no record. So a node or disk that is still slow excuses a
  * miss if one of its steps takes more than half of the wait. */
 static bool append_slow_node(const stragglers *s, const world *w, moment_of_run read,
                              GString *reason)
 {
     const int64_t half = (read.at - s->acknowledged_at) / 2;
-    for (uint32_t node = 0; world_nodes(w) > 1 && node < world_nodes(w); node++) {
+    const bool can_matter = world_nodes(w) > 1 && has_timers(world_config_of(w));
+    for (uint32_t node = 0; can_matter && node < world_nodes(w); node++) {
         const int64_t step = s->nodes[node].slow, sync = world_sync_time(w, node);
-        if (world_is_up(w, node) && MAX(step, sync) > half) {
+        if (world_is_up(w, node) && s->nodes[node].has_worked && MAX(step, sync) > half) {
             g_string_append_printf(
                 reason,
                 "; each %s of node %" PRIu32

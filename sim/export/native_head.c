@@ -568,7 +568,8 @@ static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts
         end->clients_stopped_from =
             (int64_t)code_number(c, (uint64_t)end->clients_stopped_from, INT64_MAX);
     }
-    if (has_more(c)) {
+    /* Older programs refuse this part, so only the few traces that need it have it. */
+    if (c->out ? end->is_halted : has_more(c)) {
         end->is_halted = code_bool(c, end->is_halted);
     }
 }

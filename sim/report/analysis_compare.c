@@ -196,7 +196,7 @@ const analysis_gap analysis_gaps[ANALYSIS_GAPS] = {
                   "messages_per_entry", "messages_per_access", "messages_per_read",
                   "messages_per_write", "messages_per_answer"}},
     {LATER_MESSAGES_REMARK, "sent further messages after the measured time", "cut short",
-     "the nodes have sent further messages after the measured time, until they were done. The\n"
+     "the nodes have sent further messages after the measured time, and then fell silent. The\n"
      "costs lack these, and take no part in comparisons. Try a longer `duration`, or more "
      "requests.",
      .affected = {TOTALS, "messages_per_answer"}},

@@ -415,11 +415,22 @@ static moment_of_run end_of_sole_hold(const run_result *r, uint32_t node, moment
     return until;
 }
 
-/* Only the roles at the end are known, and a node that is down has none. */
+static bool is_coordinator(const timing *t, const run_result *r, uint32_t node)
+{
+    return world_plays_role(r->world, node, t->component, "coordinator", 0);
+}
+
+/* Only the roles at the end are known. If no node has this one then, it can be any that is down. */
 static bool can_be_coordinator(const timing *t, const run_result *r, uint32_t node)
 {
-    return !world_is_up(r->world, node) ||
-           world_plays_role(r->world, node, t->component, "coordinator", 0);
+    if (world_is_up(r->world, node)) {
+        return is_coordinator(t, r, node);
+    }
+    bool has_other = false;
+    for (uint32_t other = 0; other < world_nodes(r->world) && !has_other; other++) {
+        has_other = world_is_up(r->world, other) && is_coordinator(t, r, other);
+    }
+    return !has_other;
 }
 
 static bool fits_lease(const timing *t, const run_result *r, moment_of_run until,
@@ -484,8 +495,7 @@ static GArray *allowed_fast_clocks(const timing *t, const run_result *r, moment_
     for (uint32_t i = 0; is_enough && i < count; i++) {
         wrong_clock c = {.node = nodes[i]};
         if (measure(t, h, MIN(until.at, world_now(r->world)), &c) && c.length <= 2 * t->slowest &&
-            !is_byzantine(r, c.node) &&
-            !world_plays_role(r->world, c.node, t->component, "coordinator", 0) &&
+            !is_byzantine(r, c.node) && !is_coordinator(t, r, c.node) &&
             breaches_was_involved(r->breaches, r->world, c.node, until.record)) {
             g_array_append_val(all, c);
         }

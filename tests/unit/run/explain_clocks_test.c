@@ -55,6 +55,11 @@ Test (explain_clocks, later_faults_of_bystanders_do_not_hide_what_broke_a_lease)
                  "possible cause: the clock of node 0 jumped", true);
     expect_words(BYSTANDERS("step_clock(0, '250ms')), at('1.5s', crash(0)", STEP_BACK),
                  "possible cause: the clock of node 0 jumped", true);
+    expect_words(
+        BYSTANDERS(
+            "step_clock(1, '-250ms')), at('250ms', step_clock(2, '300ms')), at('1.9s', crash(2)",
+            STEP_BACK),
+        "possible cause: the clock of node 1 jumped back", true);
     expect_words(BYSTANDERS("pause(1, { lasts = '1s' })", STEP_BACK),
                  "possible cause: node 1 was paused", true);
 }
