@@ -126,5 +126,7 @@ char *property_never_tested(const property *p, const world_config *config)
 {
     bool leaves_out = p->knows_byzantine && config->byzantine.count > 0;
     return g_strdup_printf("never tested: there is no %s%s", p->subject,
-                           leaves_out ? "; Byzantine nodes and their requests do not count" : "");
+                           leaves_out
+                               ? " that counts; Byzantine nodes and their requests are left out"
+                               : "");
 }

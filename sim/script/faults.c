@@ -147,6 +147,12 @@ static int make_when(lua_State *L)
         pattern_narrow(&r, &plan.pattern);
         read_distribution(&r, "after", DIMENSION_DURATION, false, &plan.fault.after);
         first++;
+        if (first < last && lua_type(L, first) == LUA_TTABLE && lua_rawlen(L, first) == 0 &&
+            !has_key_lasts(L, first)) {
+            fail_at(L, line_of_caller(L),
+                    "when() needs all its options in one table, for example { from = 0, after = "
+                    "\"10ms\" }");
+        }
     }
     if (last > first && lua_type(L, last) == LUA_TTABLE && lua_rawlen(L, last) == 0 &&
         !has_key_lasts(L, last)) {
