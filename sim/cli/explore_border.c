@@ -27,6 +27,8 @@ typedef struct border_run {
     uint64_t searches;
     GString *assumption; /* of the first safe value that has one */
     GString *properties; /* of the last safe value: they show what "safe" covers */
+    uint32_t omissions;  /* bits: those that the head or `limits` names */
+    GString *limits;     /* "; ...": the omissions of safe values that the head lacks */
     bool has_other_size; /* the searches differ in their number of states */
 } border_run;
 
@@ -79,6 +81,11 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
         explore_append_bounds(&all, text);
         g_string_append_printf(text, "\n\n  %s\n", r->name);
         r->has_begun = true;
+        r->omissions = x->result.steps ? 0 : x->result.omissions;
+    }
+    if (verdict_of(x) == BORDER_SAFE) {
+        explore_append_omissions(x, x->result.omissions & ~r->omissions, r->limits);
+        r->omissions |= x->result.omissions;
     }
     if (verdict_of(x) == BORDER_SAFE && r->assumption->len == 0) {
         explore_append_assumption(x, r->assumption);
@@ -278,6 +285,10 @@ static void print_border(border_run *r, const border *found, bool is_found, bord
 {
     char safe[32], violated[32];
     GString *text = g_string_new(r->properties->str);
+    if (r->limits->len > 0) {
+        g_string_append_printf(text, "  further limits of safe searches: %s\n",
+                               r->limits->str + strlen("; "));
+    }
     g_string_append_printf(text, "%s%s", r->assumption->str,
                            r->assumption->len > 0 ? "\n\n" : "\n");
     if (r->reorders) {
@@ -365,9 +376,11 @@ int explore_border(const exploration *options, const arguments *a, catalogue *mo
     }
     r.assumption = g_string_new(NULL);
     r.properties = g_string_new(NULL);
+    r.limits = g_string_new(NULL);
     status = search_from(&r, start);
     g_clear_error(&r.error);
     g_string_free(r.properties, TRUE);
+    g_string_free(r.limits, TRUE);
     g_string_free(r.assumption, TRUE);
     return status;
 }

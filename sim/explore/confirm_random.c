@@ -364,7 +364,9 @@ char *confirm_violating_run(exploration *x, catalogue *modules, const char *want
                                  .interrupted = x->options.interrupted};
     /* A run needs many events to recognise that it never ends. The first long run gets them. */
     run_options next = options;
-    if ((x->result.end == SEARCH_ENDLESS || x->result.repeats < steps) && confirm_may_try_more(x)) {
+    const bool can_miss_leaders = steps == 0 && (x->result.omissions & OMITS_LEADER_CYCLE);
+    if ((x->result.end == SEARCH_ENDLESS || x->result.repeats < steps || can_miss_leaders) &&
+        confirm_may_try_more(x)) {
         next.events = MAX(next.events, REPEATED_EVENTS);
     }
     scenario_files *files = scenario_files_new();

@@ -167,6 +167,8 @@ bool explore_violation(const exploration *x, violation *v);
 const char *explore_violated(const exploration *x);
 /* "in any order of messages, with at most 2 lost messages": what the search covers. */
 void explore_append_bounds(const exploration *x, GString *text);
+/* The part of these words about the given omissions (bits), each after "; ". */
+void explore_append_omissions(const exploration *x, uint32_t omissions, GString *text);
 /* "\n  assumed: ...": the line for what a search cannot know about modules in C; nothing if none of
  * them has read its clock. */
 void explore_append_assumption(const exploration *x, GString *text);

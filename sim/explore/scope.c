@@ -218,8 +218,7 @@ static void append_late_faults(const scenario *s, GString *text)
     }
 }
 
-/* They limit what "all runs" means, so they do not matter after a violation. */
-static void append_omissions(const exploration *x, GString *text)
+void explore_append_omissions(const exploration *x, uint32_t omissions, GString *text)
 {
     static const struct {
         omission kind;
@@ -246,8 +245,8 @@ static void append_omissions(const exploration *x, GString *text)
         {OMITS_OVERTAKING_CYCLE, "no process that waits in a call is overtaken for ever"},
     };
     static_assert(LED_TERMS == 8, "the words contain this number");
-    for (size_t i = 0; i < G_N_ELEMENTS(restrictions) && !x->result.steps; i++) {
-        if (x->result.omissions & restrictions[i].kind) {
+    for (size_t i = 0; i < G_N_ELEMENTS(restrictions); i++) {
+        if (omissions & restrictions[i].kind) {
             const bool hides_state =
                 restrictions[i].kind == OMITS_OWN_LAST && x->options.sees_nodes;
             g_string_append_printf(text, "; %s%s", restrictions[i].words,
@@ -304,7 +303,8 @@ void explore_append_bounds(const exploration *x, GString *text)
     }
     append_duration(x, text);
     append_late_faults(x->scenario, text);
-    append_omissions(x, text);
+    /* They limit what "all runs" means, so they do not matter after a violation. */
+    explore_append_omissions(x, x->result.steps ? 0 : x->result.omissions, text);
     if (x->result.is_partial || x->result.is_sampled) {
         g_string_append(text, "; not all random numbers are searched: a draw has more than 256 "
                               "values, or a step has too many draws");

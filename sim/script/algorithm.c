@@ -477,6 +477,35 @@ static void read_operations(const reader *r, algorithm_declaration *d)
     read_tokens(r, messages);
 }
 
+static size_t count_of(const char *const *names)
+{
+    size_t count = 0;
+    while (names && names[count]) {
+        count++;
+    }
+    return count;
+}
+
+/* A trace has no room for longer lists. */
+static void check_lists(const reader *r, const algorithm_declaration *d)
+{
+    enum { NAMES_MAX = 4096 };
+    const dasim_algorithm *a = &d->algorithm;
+    const struct {
+        const char *key;
+        size_t count;
+    } lists[] = {{"messages", d->message_count},
+                 {"on_timer", count_of(a->timers)},
+                 {"provides", 1 + count_of(a->also_provides)},
+                 {"promises", count_of(a->promises)}};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        if (lists[i].count > NAMES_MAX) {
+            fail_at(r->L, reader_line(r, lists[i].key), "%s has %zu entries, but the maximum is %d",
+                    lists[i].key, lists[i].count, NAMES_MAX);
+        }
+    }
+}
+
 static void read_services(const reader *r, dasim_algorithm *a)
 {
     const char **provides = read_texts(r, "provides");
@@ -580,6 +609,7 @@ static int make_algorithm(lua_State *L)
                 "maximum",
                 TEXTS_MAX >> 10);
     }
+    check_lists(&r, d);
     lua_pushvalue(L, 1);
     d->argument = luaL_ref(L, LUA_REGISTRYINDEX);
     g_ptr_array_add(script_of(L)->algorithms, d);
