@@ -118,6 +118,13 @@ static void on_clock(stragglers *s, const record *r)
     }
 }
 
+static void on_slow(stragglers *s, const record *r)
+{
+    if (r->size == sizeof(int64_t)) {
+        memcpy(&s->nodes[r->node].slow, r->body, r->size);
+    }
+}
+
 void stragglers_record(stragglers *s, const record *r)
 {
     if (r->kind == RECORD_RECEIVE || r->kind == RECORD_TIMER) {
@@ -134,7 +141,7 @@ void stragglers_record(stragglers *s, const record *r)
     } else if (r->kind == RECORD_CLOCK) {
         on_clock(s, r);
     } else if (r->kind == RECORD_SLOW) {
-        memcpy(&s->nodes[r->node].slow, r->body, MIN(r->size, sizeof(int64_t)));
+        on_slow(s, r);
     } else if (RECORDS(r->kind) & STRAGGLER_RECORDS) {
         s->nodes[r->node].is_paused = r->kind == RECORD_PAUSE;
     }

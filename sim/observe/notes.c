@@ -25,7 +25,8 @@ bool notes_is_about_disk(const record *r)
 bool notes_is_failed_sync(const record *r)
 {
     const size_t length = strlen(SYNC_FAILS);
-    return notes_is_about_disk(r) && r->size >= length && memcmp(r->body, SYNC_FAILS, length) == 0;
+    return notes_is_about_disk(r) && r->node != NOBODY && r->size >= length &&
+           memcmp(r->body, SYNC_FAILS, length) == 0;
 }
 
 bool notes_is_kill(const record *r)

@@ -387,8 +387,8 @@ static const char select_reported[] =
 static const char select_remarks[] = "SELECT kind, remark_label, runs FROM remarks WHERE cell = ?1";
 static const char select_remark_kinds[] = /* a run can have several remarks of one kind */
     "SELECT k.value, count(DISTINCT r.seed) "
-    "FROM runs r, json_each(r.remarks) e, json_each(e.value, '$.kind') k WHERE r.cell = ?1 GROUP "
-    "BY 1";
+    "FROM runs r, json_each(r.remarks) e, json_each(e.value, '$.kind') k "
+    "WHERE r.cell = ?1 GROUP BY 1";
 /* A fault that has happened in part does not count, see missed_faults.c. */
 #define MISSED_FAULTS                                                                              \
     "FROM runs r, json_each(r.missed_faults) k "                                                   \

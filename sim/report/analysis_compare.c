@@ -197,8 +197,8 @@ const analysis_gap analysis_gaps[ANALYSIS_GAPS] = {
                   "messages_per_write", "messages_per_answer"}},
     {LATER_MESSAGES_REMARK, "sent further messages after the measured time", "cut short",
      "the nodes have sent further messages after the measured time, and then fell silent. The\n"
-     "costs lack these, and take no part in comparisons. Try a longer `duration`, or more "
-     "requests.",
+     "costs lack these, and take no part in comparisons. "
+     "Try a longer `duration`, or more requests.",
      .affected = {TOTALS, "messages_per_answer"}},
     /* Only figures name these two. Tables of remarks have them, too. */
     {CUT_MEASURE_REMARK, "can have another value of measure() if they go on", ""},

@@ -489,7 +489,7 @@ static size_t count_of(const char *const *names)
 /* A trace has no room for longer lists. */
 static void check_lists(const reader *r, const algorithm_declaration *d)
 {
-    enum { NAMES_MAX = 4096 };
+    enum { ENTRIES_MAX = 4096 };
     const dasim_algorithm *a = &d->algorithm;
     const struct {
         const char *key;
@@ -499,9 +499,9 @@ static void check_lists(const reader *r, const algorithm_declaration *d)
                  {"provides", 1 + count_of(a->also_provides)},
                  {"promises", count_of(a->promises)}};
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
-        if (lists[i].count > NAMES_MAX) {
+        if (lists[i].count > ENTRIES_MAX) {
             fail_at(r->L, reader_line(r, lists[i].key), "%s has %zu entries, but the maximum is %d",
-                    lists[i].key, lists[i].count, NAMES_MAX);
+                    lists[i].key, lists[i].count, ENTRIES_MAX);
         }
     }
 }

@@ -1,5 +1,5 @@
--- A node answers before it syncs its vote. The first value is violated, so the head names no limits.
--- explore --faults 'restart 1' --for quorum | 0 | further limits of safe searches: a node loses no stable storage
+-- A node answers before it syncs its vote.
+-- explore --faults 'restart 1' --for quorum | 0 | further limits .*: a node loses no stable
 local Q = param("quorum", 1)
 local vote = algorithm {
   name = "vote", provides = "voting", requests = { RUN = {} }, indications = { WON = {} },
@@ -19,5 +19,6 @@ local vote = algorithm {
 property("one", "one winner", function(run)
   for _, e in ipairs(run.WON) do if e.node ~= run.WON[1].node then return "two", e end end
 end)
-return scenario { nodes = 3, run = vote {}, links = { latency = uniform("1ms", "3ms") }, duration = "1s",
+return scenario { nodes = 3, run = vote {}, duration = "1s",
+  links = { latency = uniform("1ms", "3ms") },
   faults = { at("1ms", request(0, "RUN"), request(1, "RUN")) } }
