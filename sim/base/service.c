@@ -74,6 +74,11 @@ bool algorithm_has_storage(const dasim_algorithm *a)
     return a->stable_size || (a->stable && a->stable->name);
 }
 
+bool algorithm_has_timers(const dasim_algorithm *a)
+{
+    return a->timers && a->timers[0];
+}
+
 uint32_t operation_answers(const dasim_algorithm *a, uint32_t request)
 {
     const dasim_message *r = find_declared(a->requests, request);

@@ -48,6 +48,7 @@ bool operation_is_answer(const dasim_algorithm *a, uint32_t indication);
 bool algorithm_has_answers(const dasim_algorithm *a);
 /* Does it declare stable storage? */
 bool algorithm_has_storage(const dasim_algorithm *a);
+bool algorithm_has_timers(const dasim_algorithm *a);
 /* Is it a lock with the parameter `coordinator`? Its formulas count n clients, and the coordinator
  * is an additional node. */
 bool algorithm_has_coordinator(const dasim_algorithm *a);

@@ -267,7 +267,7 @@ static int64_t longest_timer(const setbacks *s, const world *w)
     int64_t longest = 0;
     for (uint32_t i = 0; i < config->stack_size; i++) {
         const dasim_algorithm *a = config->stack[i].algorithm;
-        if (!(s->below >> i & 1) || a->timers == NULL || a->timers[0] == NULL) {
+        if (!(s->below >> i & 1) || !algorithm_has_timers(a)) {
             continue;
         }
         bool is_known = false;

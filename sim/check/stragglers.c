@@ -2,6 +2,7 @@
 
 #include "base/duration.h"
 #include "base/map.h"
+#include "base/service.h"
 #include "observe/names.h"
 
 #include <inttypes.h>
@@ -232,7 +233,7 @@ static bool has_timers(const world_config *config)
 {
     bool has = false;
     for (uint32_t i = 0; i < config->stack_size; i++) {
-        has |= config->stack[i].algorithm->timers && config->stack[i].algorithm->timers[0];
+        has |= algorithm_has_timers(config->stack[i].algorithm);
     }
     return has;
 }

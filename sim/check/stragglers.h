@@ -55,6 +55,8 @@ finding stragglers_without_read(const stragglers *s, const world *w, run_end end
     "make the verdict inconclusive.\n"
 #define STRAGGLER_WORDS                                                                            \
     "If a node misses a change while an old message is still in flight, or waits at a busy\n"      \
-    "node, the verdict is inconclusive. So it is if this node is paused at the end."
+    "node, the verdict is inconclusive. So it is if this node is paused at the end, or if a "      \
+    "very\n"                                                                                       \
+    "slow node or disk can have delayed a timer."
 
 #endif

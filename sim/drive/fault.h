@@ -35,6 +35,9 @@ typedef struct target {
     const uint32_t *among; /* TARGET_RANDOM: the `number` nodes that it can be; NULL: all nodes */
 } target;
 
+/* Can the target ever stand for this node? NOBODY is any node. */
+bool target_can_be(target t, uint32_t node);
+
 typedef enum action_kind {
     ACTION_CRASH,     /* who; lose_stable, sector; in_broadcast, sends, immediately, before_sync */
     ACTION_RECOVER,   /* who; also starts a node that joins late */

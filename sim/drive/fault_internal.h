@@ -270,8 +270,6 @@ bool fault_find_target(const faults *f, world *w, const action *a, const target 
                        uint32_t *node);
 /* For TARGET_ROLE in a pattern, where each node with the role counts. NOBODY has no role. */
 bool fault_node_has_role(const faults *f, const target *t, uint32_t node);
-/* Can the target ever stand for this node? NOBODY is any node. */
-bool target_can_be(target t, uint32_t node);
 /* The record is an indication of one of the `elections`. */
 void fault_elected(faults *f, world *w, const record *r);
 

@@ -152,7 +152,7 @@ breaches *breaches_new(const world *w)
             b->algorithms[i]->assumes & ~component_assumes(&config->stack[i]) & DASIM_NO_CRASH;
         b->components[i].has_timeouts =
             component_assumes(&config->stack[i]) & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY) &&
-            b->algorithms[i]->timers && b->algorithms[i]->timers[0];
+            algorithm_has_timers(b->algorithms[i]);
         b->components[i].is_channel =
             algorithm_provides(b->algorithms[i], DASIM_CHANNEL) && world_is_heard(w, i);
         b->components[i].timeouts = g_array_new(FALSE, FALSE, sizeof(expired_timeout));

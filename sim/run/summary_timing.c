@@ -147,7 +147,7 @@ static bool has_timeout_rule(const component_config *c)
 static bool measures_time(const world *w, uint32_t component)
 {
     const component_config *c = &world_config_of(w)->stack[component];
-    return (c->algorithm->timers && c->algorithm->timers[0]) || component_timeout(c) > 0 ||
+    return algorithm_has_timers(c->algorithm) || component_timeout(c) > 0 ||
            world_has_read_clock(w, component);
 }
 
@@ -390,29 +390,31 @@ static bool is_byzantine(const run_result *r, uint32_t node)
     return node_set_has(world_config_of(r->world)->byzantine, node);
 }
 
-/* If a second node is granted a resource at this moment: the first one. Otherwise NOBODY. */
-static uint32_t first_holder(const run_result *r, moment_of_run moment)
+/* The violation up to `until` with two holders of a resource; NULL: there is none. */
+static const finding *find_two_holders(const run_result *r, moment_of_run until)
 {
     for (guint i = 0; i < r->verdicts->len; i++) {
         const finding *f = &g_array_index(r->verdicts, run_verdict, i).finding;
-        if (f->holder > 0 && f->verdict == VERDICT_VIOLATED && f->record == moment.record) {
-            return f->holder - 1;
+        if (f->holder > 0 && f->verdict == VERDICT_VIOLATED && f->record <= until.record) {
+            return f;
         }
     }
-    return NOBODY;
+    return NULL;
+}
+
+/* If a second node is granted a resource at this moment: the first one. Otherwise NOBODY. */
+static uint32_t first_holder(const run_result *r, moment_of_run moment)
+{
+    const finding *f = find_two_holders(r, moment);
+    return f && f->record == moment.record ? f->holder - 1 : NOBODY;
 }
 
 /* The moment up to `until` at which a second node was granted what this node held; otherwise
  * `until`, which can be that of a later violation. */
 static moment_of_run end_of_sole_hold(const run_result *r, uint32_t node, moment_of_run until)
 {
-    for (guint i = 0; i < r->verdicts->len; i++) {
-        const finding *f = &g_array_index(r->verdicts, run_verdict, i).finding;
-        if (f->holder == node + 1 && f->verdict == VERDICT_VIOLATED && f->record <= until.record) {
-            return (moment_of_run){f->record, f->at};
-        }
-    }
-    return until;
+    const finding *f = find_two_holders(r, until);
+    return f && f->holder == node + 1 ? (moment_of_run){f->record, f->at} : until;
 }
 
 static bool is_coordinator(const timing *t, const run_result *r, uint32_t node)
@@ -696,18 +698,6 @@ static bool has_delayed(const timing_fault *pause, const run_result *r, slow_mes
                            world_config_of(r->world)->network.forwards;
     return is_on_way && pause->amount <= m.sent_at + m.delay - pause->since.at &&
            pause->amount >= m.sent_at - pause->since.at;
-}
-
-/* The violation up to `until` with two holders of a resource; NULL: there is none. */
-static const finding *find_two_holders(const run_result *r, moment_of_run until)
-{
-    for (guint i = 0; i < r->verdicts->len; i++) {
-        const finding *f = &g_array_index(r->verdicts, run_verdict, i).finding;
-        if (f->holder > 0 && f->verdict == VERDICT_VIOLATED && f->record <= until.record) {
-            return f;
-        }
-    }
-    return NULL;
 }
 
 /* Can the fault have let the first of two holders keep its lease for longer than the coordinator

@@ -479,11 +479,7 @@ static void read_operations(const reader *r, algorithm_declaration *d)
 
 static size_t count_of(const char *const *names)
 {
-    size_t count = 0;
-    while (names && names[count]) {
-        count++;
-    }
-    return count;
+    return names ? g_strv_length((char **)(uintptr_t)names) : 0;
 }
 
 /* A trace has no room for longer lists. */

@@ -21,15 +21,6 @@ struct fault_model {
     node_role roles[];
 };
 
-static bool can_be_target(const target *t, uint32_t node)
-{
-    bool can = t->kind == TARGET_NODE ? t->number == node : t->kind != TARGET_RANDOM || !t->among;
-    for (uint32_t i = 0; t->kind == TARGET_RANDOM && t->among && i < t->number; i++) {
-        can |= t->among[i] == node;
-    }
-    return can;
-}
-
 bool node_has_work(const scenario *s, uint32_t node)
 {
     bool has = s->workload.has_client && s->workload.has_client(s->workload.config, node);
@@ -38,7 +29,7 @@ bool node_has_work(const scenario *s, uint32_t node)
     }
     for (guint i = 0; i < s->faults->len; i++) {
         const action *a = &g_array_index(s->faults, fault, i).action;
-        has |= a->kind == ACTION_REQUEST && can_be_target(&a->who, node);
+        has |= a->kind == ACTION_REQUEST && target_can_be(a->who, node);
     }
     return has;
 }

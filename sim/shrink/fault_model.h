@@ -30,7 +30,7 @@ bool fault_model_is_of_user(const fault_model *m); /* its scenario has an algori
 /* Was a run with fewer than so many nodes refused, because they can have fixed roles? */
 bool fault_model_keeps_nodes(const fault_model *first, uint32_t nodes);
 
-/* Has the node a client or a process, or does `faults` have a request for it? */
+/* Has the node a client or a process, or can a request in `faults` go to it? */
 bool node_has_work(const scenario *s, uint32_t node);
 
 #endif
