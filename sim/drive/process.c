@@ -479,7 +479,13 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
             process_answer(self, w, id, answer_immediately(self, w, id, &next));
             return;
         }
+        const uint32_t posted = world_posted(w);
         last = (answer){ANSWER_DONE, true, answer_immediately(self, w, id, &next)};
+        /* A fault that the note has triggered must come before the rest of the process. */
+        if (next.kind == OPERATION_NOTE && world_posted(w) != posted) {
+            block(self, w, id, &(operation){OPERATION_SLEEP, .timeout = -1});
+            return;
+        }
     }
 }
 

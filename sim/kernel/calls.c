@@ -305,7 +305,7 @@ void world_process(world *w, uint32_t node, process_step step, uint64_t cause, c
     emit(w, RECORD_PROCESS, 0, node, NOBODY, step, cause, body, (uint32_t)size, REASON_NONE);
 }
 
-void world_post(world *w, uint32_t driver_index, uint64_t data)
+static void append_post(world *w, uint32_t driver_index, uint64_t data)
 {
     ALWAYS(driver_index < w->driver_count && w->drivers[driver_index].on_post);
     if (w->post_count == w->post_capacity) {
@@ -316,10 +316,21 @@ void world_post(world *w, uint32_t driver_index, uint64_t data)
     w->posts[w->post_count++] = (post){w->cause, data, driver_index};
 }
 
+void world_post(world *w, uint32_t driver_index, uint64_t data)
+{
+    append_post(w, driver_index, data);
+    w->posted++;
+}
+
+uint32_t world_posted(const world *w)
+{
+    return w->posted;
+}
+
 void world_post_first(world *w, uint32_t driver_index, uint64_t data)
 {
     if (w->posts_done == 0) { /* makes room at the front */
-        world_post(w, driver_index, data);
+        append_post(w, driver_index, data);
         memmove(w->posts + 1, w->posts, (w->post_count - 1) * sizeof *w->posts);
         w->posts_done = 1;
     }

@@ -200,12 +200,27 @@ static void select_interval(void *context, uint64_t key, int64_t unused)
     }
 }
 
+/* Usually a node has no interval of a kind, or only the one without a client and a resource.
+ * Returns false otherwise. A search at each crash would take quadratic time. */
+static bool select_without_search(const intervals *x, interval_kind kind, uint32_t node,
+                                  GArray *found)
+{
+    const uint32_t count = *open_count(x, kind, node);
+    const interval usual = {.kind = kind, .node = node, .client = -1};
+    const interval *open = count == 1 ? map_find(&x->open[kind], key_of(&usual)) : NULL;
+    if (open) {
+        g_array_append_vals(found, open, 1);
+    }
+    return count == 0 || open != NULL;
+}
+
 /* The open intervals of these kinds (bits) and this node (NOBODY: any), sorted; to be freed. */
 static GArray *select_open(const intervals *x, uint32_t kinds, uint32_t node)
 {
     GArray *found = g_array_new(FALSE, FALSE, sizeof(interval));
     for (uint32_t kind = 0; kind < INTERVAL_KINDS; kind++) {
-        if (kinds & KIND(kind)) {
+        const bool is_wanted = kinds & KIND(kind);
+        if (is_wanted && (node == NOBODY || !select_without_search(x, kind, node, found))) {
             map_each(&x->open[kind], select_interval, &(selection){&x->open[kind], node, found});
         }
     }

@@ -52,3 +52,20 @@ Test (acting_processes, do_not_kill_a_child_that_has_ended) {
                  "act(kill('c')) p:wait() end) } }",
                  "did not happen", true);
 }
+
+/* The first process is crashed in its critical section, so the second one never gets the lock. */
+#define CRASHED_INSIDE(keys)                                                                       \
+    "return scenario { nodes = 3, run = mutex.coordinator { coordinator = 0 }, " keys ", "         \
+    "processes = { process(1, function(p) p:lock(0) p:note('inside') p:unlock(0) end), "           \
+    "process(2, function(p) p:sleep('1s') p:lock(0) p:unlock(0) end) } }"
+
+Test (acting_processes, wait_for_the_fault_that_their_note_triggers) {
+    expect_words(CRASHED_INSIDE("faults = { when('note', crash(1)) }"),
+                 "every_process_ends violated", true);
+    expect_words(CRASHED_INSIDE("preempt = false, faults = { when('note', crash(1)) }"),
+                 "every_process_ends violated", true);
+    expect_words(CRASHED_INSIDE("faults = { on('note', function() act(crash(1)) end) }"),
+                 "every_process_ends violated", true);
+    expect_words(CRASHED_INSIDE("faults = { on('note', function() end) }"),
+                 "every_process_ends holds", true);
+}
