@@ -110,6 +110,7 @@ static const dasim_param params[] = {
                      "size of an object; an object that is larger than a page has its own page"},
     [RETRANSMIT] = {"retransmit", DASIM_DURATION, 0, 0, INT64_C(3600000) * DASIM_MS,
                     "interval at which a node repeats all its unanswered messages; 0: never",
+                    .needs = "confirm and acknowledge",
                     .tolerates = DASIM_RELIABLE | DASIM_NO_DUPLICATES},
     [GIVE_UP_AFTER] = {"give_up_after", DASIM_COUNT, 0, 0, UINT32_MAX,
                        "a node counts as crashed if it answers no INVALIDATE for this number of "
@@ -389,7 +390,7 @@ static void forward(dasim_node *self, uint32_t index)
         share_of(self, index, node)->copy = false;
     }
     send(self, p->owner, p->hands_over ? HAND_OVER : SEND_COPY, &m);
-    if (!self->params[CONFIRMED] && !repeats(self)) {
+    if (!self->params[CONFIRMED]) {
         finish(self, index);
     }
 }
@@ -421,7 +422,7 @@ static void serve(dasim_node *self, uint32_t index, uint32_t requester)
         p->missing += p->hands_over && share_of(self, index, node)->copy;
     }
     invalidate_copies(self, index);
-    if (p->missing == 0 || !(self->params[ACKNOWLEDGED] || repeats(self))) {
+    if (p->missing == 0 || !self->params[ACKNOWLEDGED]) {
         forward(self, index);
     }
     retry_later(self);
@@ -503,7 +504,7 @@ static void on_invalidate(dasim_node *self, uint32_t from, const page_fault *m)
         p->valid = p->writable = false;
         p->seen = m->turn;
     }
-    if (self->params[ACKNOWLEDGED] || repeats(self)) {
+    if (self->params[ACKNOWLEDGED]) {
         send(self, from, INVALIDATED, m);
     }
 }

@@ -20,4 +20,13 @@ static inline void sparse_copy(void *to, const void *from, size_t size)
     }
 }
 
+/* memset() to zero. */
+static inline void sparse_clear(void *block, size_t size)
+{
+    static const char zeros[SPARSE_PIECE];
+    for (size_t at = 0; at < size; at += SPARSE_PIECE) {
+        sparse_copy((char *)block + at, zeros, size - at < SPARSE_PIECE ? size - at : SPARSE_PIECE);
+    }
+}
+
 #endif

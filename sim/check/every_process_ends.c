@@ -303,11 +303,14 @@ static bool name_fault(const process_graph *g, const world *w, GString *text)
         const process *p = process_at(g, i);
         const bool is_of_message = p->blocked.is_of_server || p->blocked.reads_datagram;
         const bool is_of_stream = !is_of_message && p->blocked.scope == BLOCKED_BY_ANY;
-        if (p->is_stuck && p->body.awaits == AWAITS_ANSWER && (is_of_message || is_of_stream) &&
+        if (!p->is_stuck || is_frozen(g, p)) { /* no message could help a paused process */
+            continue;
+        }
+        if (p->body.awaits == AWAITS_ANSWER && (is_of_message || is_of_stream) &&
             setbacks_name_lost(g->setbacks, w, p->node, p->body.object, is_of_stream, text)) {
             return true;
         }
-        if (p->is_stuck && p->request.since.record > 0 && !is_frozen(g, p)) {
+        if (p->request.since.record > 0) {
             setbacks_find(g->setbacks, w, &p->request, text);
             return true;
         }
@@ -364,7 +367,7 @@ static bool name_lost_query(const process_graph *g, const world *w, GString *tex
     for (guint i = 0; g->kill.text == NULL && i < g->processes->len; i++) {
         const process *p = process_at(g, i);
         if (p->is_stuck && p->body.awaits == AWAITS_ANSWER && p->blocked.reads_datagram &&
-            setbacks_name_sent(g->setbacks, w, p->node, p->body.object, text)) {
+            !is_frozen(g, p) && setbacks_name_sent(g->setbacks, w, p->node, p->body.object, text)) {
             return true;
         }
     }

@@ -18,6 +18,8 @@
  */
 #include "kernel/events.h"
 
+#include "base/sparse.h"
+
 static void drop_waiting(world *w, core *c)
 {
     for (uint32_t slot = first_waiting(w, c); slot != SLAB_NONE;) {
@@ -47,7 +49,7 @@ static void zero_states(world *w, core *c)
 {
     unsigned char *node_block = (unsigned char *)c;
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        memset(node_block + w->stack[i].state_offset, 0, w->stack[i].state_size);
+        sparse_clear(node_block + w->stack[i].state_offset, w->stack[i].state_size);
     }
 }
 
@@ -68,7 +70,7 @@ void world_crash(world *w, uint32_t node, stable_loss loss)
     drop_waiting(w, c);
     zero_states(w, c);
     if (loss == STABLE_LOST && w->stable_stride > 0) {
-        memset(w->stable + (size_t)node * w->stable_stride, 0, w->stable_stride);
+        sparse_clear(w->stable + (size_t)node * w->stable_stride, w->stable_stride);
         c->flags |= CORE_LOST;
     }
     disk_crash(w, node, loss);

@@ -61,6 +61,7 @@ typedef struct watch {
     uint64_t waiting;  /* after the last record */
     bool is_held;      /* the lock, after the last record */
     bool is_overtaken; /* the last answer was local, and other clients went on waiting */
+    bool stays_idle;   /* it was local and immediate, and no client waits */
     bool has_request;  /* after the last answer, of a node that was served after the fault */
     bool has_latent;
     bool is_listed;        /* in `needed` */
@@ -420,6 +421,7 @@ static void on_answer(recovery *y, watch *v, const record *r, uint64_t waiting)
     y->of_node[r->node].answer = is_local ? y->of_node[r->node].answer : r->number;
     v->has_request = false;
     v->is_overtaken = is_local && waiting > 0;
+    v->stays_idle = is_local && waiting == 0 && r->at == v->requested_at;
     if (v->is_overtaken) {
         return;
     }
@@ -456,8 +458,10 @@ static void skip_idle_time(watch *v, int64_t now, uint64_t waiting)
     if (v->waiting > 0) {
         v->needed_until = now;
     } else if (waiting > 0) {
-        /* An immediate answer does not end the period: other nodes can resume at this instant. */
-        v->idle_since = v->requested_at == now ? v->idle_since : v->needed_until;
+        /* An immediate answer does not end the period: other nodes can resume at this instant.
+         * Nor does an earlier local one, which says nothing about the client of a paused node. */
+        v->idle_since = v->requested_at == now || v->stays_idle ? v->idle_since : v->needed_until;
+        v->stays_idle = false;
         v->idle_until = v->requested_at = now;
         for (guint i = 0; i < v->open->len; i++) {
             g_array_index(v->open, fault, i).since += now - v->needed_until;

@@ -49,6 +49,7 @@ static const struct {
     {"<eof> expected near 'end'", "", "there is one `end` too many"},
     {"symbol near ','", "end,", MISSING_END},
     {"symbol near '}'", "end}", MISSING_END},
+    {"symbol near ')'", "end)", MISSING_END},
     {"'then' expected near '{'", "", IF_BRACES},
     {"'do' expected near '{'", "", LOOP_BRACES},
     {"syntax error near 'end'", "thencontinueend",

@@ -297,10 +297,10 @@ static int find_global(lua_State *L)
                   sizeof hint);
     }
     if (hint[0] == '\0' && source_calls(&script_of(L)->text, line_of_caller(L), name)) {
-        did_you_mean_method(name, hint);
+        did_you_mean_method(L, name, hint);
     }
     if (hint[0] == '\0' && hint_for_hidden_local(L, name, hint)[0] == '\0' &&
-        did_you_mean_method(name, hint)[0] == '\0' &&
+        did_you_mean_method(L, name, hint)[0] == '\0' &&
         did_you_mean_algorithm(L, name, hint)[0] == '\0') {
         did_you_mean_name(L, name, false, hint);
     }

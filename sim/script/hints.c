@@ -7,16 +7,26 @@
 
 #define UNIT_HINT "; to calculate with a unit, write 5 * ms instead of \"5ms\""
 
+/* "5ms" or "ms" */
+static bool has_unit(const char *text, size_t length)
+{
+    char with_number[64];
+    g_snprintf(with_number, sizeof with_number, "%s%.*s", g_ascii_isalpha(*text) ? "1" : "",
+               (int)MIN(length, sizeof with_number), text);
+    quantity q;
+    return quantity_parse(with_number, &q, NULL) == UNITS_FINE;
+}
+
 const char *hint_for_value(const char *message)
 {
+    if (strstr(message, "attempt to call a table value (global 'mutex')")) {
+        return "; write p:mutex(\"m\") in a process, or run = mutex.coordinator {} in a scenario";
+    }
     static const char constant[] = " (constant '";
     const char *words = strstr(message, "attempt to perform arithmetic on a string value");
     const char *text = words ? strstr(words, constant) : NULL;
     const char *value = text ? text + strlen(constant) : "";
-    /* Neither "5ms" nor "ms". */
-    const size_t length = strcspn(value, "'");
-    const bool is_words =
-        strcspn(value, "0123456789") > length && (length > 3 || strcspn(value, " :=") < length);
+    const bool is_words = text && !has_unit(value, strcspn(value, "'"));
     return is_words ? "; to join texts, write .. instead of +, or use string.format()"
            : text   ? UNIT_HINT
            : words  ? UNIT_HINT "; to join texts, write ..; to read a number, use tonumber()"

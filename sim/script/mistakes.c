@@ -32,6 +32,9 @@
 #include "script/data_search.h"
 #include "script/script.h"
 
+#include "text/nearest.h"
+
+#include <dasim_channel.h>
 #include <string.h>
 
 static bool is_in(const language_function *functions, const char *name)
@@ -200,6 +203,12 @@ static void check_discarded(lua_State *L, const fact *f)
     if (topology_is_name(f->name) && !can_have_own_method(&script_of(L)->text, f->name)) {
         fail_at(L, f->line, "%s() alone does nothing; put it into scenario { topology = ... }",
                 f->name);
+    }
+    if (strcmp(f->name, "kill") == 0) {
+        fail_at(L, f->line,
+                "kill() alone does nothing, because its result is an action; write p:kill(child) "
+                "in a process, act(kill(\"name\")) in a function for on() or call(), or faults = "
+                "{ at(\"1s\", kill(\"name\")) }");
     }
     if (action_is_name(f->name)) {
         fail_at(L, f->line,
@@ -763,6 +772,51 @@ static void refuse_late_change(lua_State *L)
     }
 }
 
+/* As after two loops with list[i] = process(...). A parameter can choose among processes. */
+static void find_lost_processes(const script *s)
+{
+    const uint32_t used = s->out->process_count;
+    if (used > 0 && s->made_processes > used && s->out->params->len == 0) {
+        note_unused_part(s->L, g_strdup_printf("the file makes %u processes, but `processes` has "
+                                               "only %u; does one replace another in the list?",
+                                               s->made_processes, used));
+    }
+}
+
+/* The name that dasim has for this error, if the text is another name for it or misspelt. */
+static const char *meant_error(const source *text, const char *tested)
+{
+#define NAME_OF(name, number) #name,
+    static const char *const names[] = {DASIM_ERRORS(NAME_OF) NULL};
+#undef NAME_OF
+    if (tested[0] != 'E' || g_strv_contains(names, tested)) {
+        return NULL;
+    }
+    const char *near = nearest_name(tested, names, G_N_ELEMENTS(names) - 1);
+    const char *meant = strcmp(tested, "EWOULDBLOCK") == 0      ? "EAGAIN"
+                        : near && strncmp(near, tested, 3) == 0 ? near
+                                                                : NULL;
+    return meant && !source_compares_text(text, meant) && !source_makes_text(text, tested) ? meant
+                                                                                           : NULL;
+}
+
+/* Only a remark: the variable can have a text from elsewhere. */
+static void find_unknown_error(const script *s)
+{
+    size_t budget = SOURCE_BUDGET;
+    const source text = {s->text.text, s->text.size, &budget};
+    char tested[64];
+    for (size_t at = 0; s->out->process_count > 0 && s->out->unused_part == NULL &&
+                        source_next_text_of_variable(&text, &at, tested);) {
+        const char *meant = meant_error(&text, tested);
+        if (meant) {
+            note_unused_part(s->L, g_strdup_printf("line %d tests for \"%s\", but no call returns "
+                                                   "this error; did you mean \"%s\"?",
+                                                   source_line(&text, at), tested, meant));
+        }
+    }
+}
+
 /* Only a remark: the file can restore a table, or prepare a variant that does not run. */
 static void find_late_change_of_algorithm(lua_State *L)
 {
@@ -792,6 +846,8 @@ int find_mistakes(lua_State *L)
     find_unused_variable(script_of(L));
     find_unused_handler(script_of(L));
     find_unused_part(script_of(L));
+    find_lost_processes(script_of(L));
+    find_unknown_error(script_of(L));
     find_missing_key(script_of(L));
     find_unseen_count(script_of(L));
     globals_find_changed(L);

@@ -55,6 +55,7 @@ static int make_process(lua_State *L)
         process_take_name(&r, h);
     }
     globals_note_process(L, given);
+    script_of(L)->made_processes++;
     lua_pushvalue(L, given);
     h->function = luaL_ref(L, LUA_REGISTRYINDEX);
     return 1;

@@ -131,6 +131,18 @@ static int refuse_as_number(lua_State *L)
             calls_of_kind[d->kind]);
 }
 
+/* `local s = p:semaphore(...)`, and then `2 * s`. */
+static int refuse_as_unit(lua_State *L)
+{
+    char words[128];
+    const descriptor_handle *d = handle_at(L, 1, HANDLE_DESCRIPTOR);
+    descriptor_words(script_of(L), d ? d : handle_at(L, 2, HANDLE_DESCRIPTOR), words);
+    fail_at(L, line_of_caller(L),
+            "%s is not a number; if its variable hides a unit such as s, rename it, or write the "
+            "time as \"2s\"",
+            words);
+}
+
 void descriptors_open(lua_State *L)
 {
     static const char *const operators[] = {"__lt", "__le", "__add", "__sub", NULL};
@@ -139,6 +151,8 @@ void descriptors_open(lua_State *L)
     lua_setfield(L, -2, "__index");
     lua_pushcfunction(L, refuse_member);
     lua_setfield(L, -2, "__newindex");
+    lua_pushcfunction(L, refuse_as_unit);
+    lua_setfield(L, -2, "__mul");
     for (const char *const *name = operators; *name; name++) {
         lua_pushcfunction(L, refuse_as_number);
         lua_setfield(L, -2, *name);

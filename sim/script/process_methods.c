@@ -118,9 +118,24 @@ bool me_has_method(const char *name)
     return has_method(me_methods, name);
 }
 
-const char *did_you_mean_method(const char *name, char buffer[96])
+static const call_form *const calls[] = {pipe_methods, memory_methods, select_methods,
+                                         socket_methods};
+
+static bool is_system_call(const char *name)
 {
-    bool process = false, node = me_has_method(name);
+    bool is = false;
+    for (size_t i = 0; i < G_N_ELEMENTS(calls); i++) {
+        for (const call_form *call = calls[i]; call->method; call++) {
+            is |= strcmp(call->method + strlen("p:"), name) == 0;
+        }
+    }
+    return is;
+}
+
+const char *did_you_mean_method(lua_State *L, const char *name, char buffer[96])
+{
+    /* Outside of a process, `pipe` and `socket` are more likely to be algorithms. */
+    bool process = script_of(L)->running && is_system_call(name), node = me_has_method(name);
     for (size_t i = 0; i < G_N_ELEMENTS(tables) && !process; i++) {
         process = has_method(tables[i], name);
     }
@@ -134,9 +149,6 @@ const char *did_you_mean_method(const char *name, char buffer[96])
     }
     return buffer;
 }
-
-static const call_form *const calls[] = {pipe_methods, memory_methods, select_methods,
-                                         socket_methods};
 
 [[noreturn]] static void fail_member(lua_State *L)
 {
@@ -185,6 +197,14 @@ static int refuse_change(lua_State *L)
             describe(L, 2, found));
 }
 
+/* `if pid < 0`, as in C. */
+static int refuse_as_number(lua_State *L)
+{
+    fail_at(L, line_of_caller(L),
+            "a process is not a number; p:fork() and p:wait() return the child, or nil if they "
+            "fail, so test their result with `if` or `if not` alone");
+}
+
 void process_methods_open(lua_State *L)
 {
     descriptors_open(L);
@@ -200,5 +220,6 @@ void process_methods_open(lua_State *L)
     lua_setfield(L, -2, "__index");
     lua_pushcfunction(L, refuse_change);
     lua_setfield(L, -2, "__newindex");
+    luaL_setfuncs(L, (luaL_Reg[]){{"__lt", refuse_as_number}, {"__le", refuse_as_number}, {0}}, 0);
     lua_pop(L, 1);
 }

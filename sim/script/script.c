@@ -30,7 +30,7 @@ void only_in_file(lua_State *L, const char *function)
                 "wait() is not for processes; write p:sleep(\"5ms\"), or p:wait(semaphore)");
     }
     char hint[96];
-    if (script_of(L)->running && did_you_mean_method(function, hint)[0]) {
+    if (script_of(L)->running && did_you_mean_method(L, function, hint)[0]) {
         fail_at(L, line_of_caller(L), "%s() needs a process%s", function, hint);
     }
     if (script_of(L)->loaded && strcmp(function, "at") == 0) {

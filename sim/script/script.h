@@ -255,6 +255,7 @@ struct script {
     catalogue *modules;
     scenario_files *files;         /* or NULL */
     digest *inputs;                /* of all files; used until the file has run */
+    uint32_t made_processes;       /* calls of process() */
     int first_lines[HANDLE_KINDS]; /* that have made a handle of this kind; 0: none */
     char *folder;                  /* of the scenario's file */
     source text;
@@ -418,7 +419,7 @@ bool stack_push_unknown_service(lua_State *L, const char *name);
 /* "; did you mean mutex.NAME { ... }?" if `name` is an algorithm, else "". */
 const char *did_you_mean_algorithm(lua_State *L, const char *name, char buffer[96]);
 /* "; it is a method: write p:sleep(...)" if `name` is a method of processes or of `me`, else "". */
-const char *did_you_mean_method(const char *name, char buffer[96]);
+const char *did_you_mean_method(lua_State *L, const char *name, char buffer[96]);
 void targets_open(lua_State *L);
 void actions_open(lua_State *L);
 void process_methods_open(lua_State *L); /* adds nothing to the table */

@@ -108,6 +108,9 @@ bool source_makes_text(const source *s, const char *text);
 bool source_can_declare_text(const source *s, const char *text);
 /* The same if it is after == or ~=. */
 bool source_compares_text(const source *s, const char *text);
+/* Finds the next `variable == "text"` or `variable ~= "text"` from `*at` on, copies the text, which
+ * is cut if it is long, and moves `*at` after it. A field is no variable. */
+bool source_next_text_of_variable(const source *s, size_t *at, char text[64]);
 /* Returns true if `line` has this name without a call, and the source uses a variable of this name
  * only in calls and comparisons. */
 bool source_only_compares(const source *s, int line, const char *name);

@@ -518,6 +518,25 @@ bool source_compares_text(const source *s, const char *text)
     return has_text(s, text, TEXT_COMPARED);
 }
 
+bool source_next_text_of_variable(const source *s, size_t *at, char text[64])
+{
+    source_token t, before_name = {0}, name = {0}, sign = {0};
+    while (!source_is_spent(s) && next_token(s, *at, &t)) {
+        *at = t.at + t.size;
+        if (t.is_string && is_comparison(s, &sign) && name.is_name &&
+            !token_selects(s, &before_name)) {
+            g_strlcpy(text, s->text + t.at + 1, MIN(MAX(t.size, 2) - 1, 64));
+            return true;
+        }
+        if (!token_is(s, &t, "~")) { /* `~=` is two tokens */
+            before_name = name;
+            name = sign;
+            sign = t;
+        }
+    }
+    return false;
+}
+
 bool source_only_compares(const source *s, int line, const char *name)
 {
     if (source_is_spent(s)) { /* a run can ask very often */

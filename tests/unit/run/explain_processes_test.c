@@ -657,3 +657,11 @@ Test (explain_processes, serving_is_no_advice_for_a_paused_node) {
                  "at('5ms', pause(0)) }, processes = { process(0, function(p) p:receive() end) } }",
                  "p:serve()", false);
 }
+
+Test (explain_processes, the_first_cause_for_a_paused_process_is_its_pause) {
+    expect_words("return scenario { nodes = 2, run = channel.mailbox {}, processes = { "
+                 "process(0, function(p) p:receive() end), "
+                 "process(1, function(p) p:sleep('1s') p:send(0, 'hi') end) }, faults = { "
+                 "at('100ms', pause(0)), at('500ms', partition({ 0 }, { lasts = '1s' })) } }",
+                 "node 0 was paused at 100 ms", true);
+}

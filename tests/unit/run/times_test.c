@@ -58,6 +58,14 @@ Test (times, a_read_of_a_local_copy_is_no_recovery) {
     run_has(LATE_READ("cut(2, 0)"), "not_recovered", "1");
 }
 
+Test (times, a_local_read_does_not_shorten_the_wait_of_a_paused_client) {
+    run_has("return scenario { nodes = 3, objects = 2, run = memory.write_invalidate {}, "
+            "workload = programs { [1] = { wait('10ms'), write(0, 1) }, "
+            "[0] = { wait('1004ms'), read(1) } }, "
+            "faults = { at('5ms', pause(1, { lasts = '1s' })) } }",
+            "time_to_recover_ns", "997000000");
+}
+
 /* Node 0 remains the leader, but it needs one of the others for the command. */
 #define LATE_COMMAND(faults)                                                                       \
     "return scenario { nodes = 3, run = log.raft { timeout = 0 }, duration = '1s', faults = { "    \
