@@ -467,7 +467,8 @@ static inline uint32_t dasim_ring_position(dasim_node *self, uint32_t node)
     return self->api->ring_position(self, node);
 }
 
-/* The node at this position of the ring, modulo the number of nodes. */
+/* The node at this position of the ring, modulo the number of nodes. A position must not be
+ * negative: the one before `p` is p + self->nodes - 1. */
 static inline uint32_t dasim_ring_node(dasim_node *self, uint64_t position)
 {
     return self->api->ring_node(self, position);

@@ -35,7 +35,8 @@ static const dasim_param params[] = {
     [CONNECT_TIMEOUT] = {"connect_timeout", DASIM_DURATION, 127000 * DASIM_MS, 1000,
                          INT64_C(3600000) * DASIM_MS,
                          "an \"internet\" stream that waits for a connection gives up at the first "
-                         "probe after this time"},
+                         "probe after this time",
+                         .needs = "probe_every"},
     [PROCESSES] = {"processes", DASIM_COUNT, 32, 1, 65536,
                    "largest number of processes of a node, with their children"},
     [DESCRIPTORS] = {"descriptors", DASIM_COUNT, 32, 1, 512,

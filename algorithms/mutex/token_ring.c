@@ -96,7 +96,8 @@ static const dasim_param params[] = {
          .needs = "acknowledge"},
     [REGENERATE] = {"regenerate", DASIM_DURATION, 0, 0, HOUR,
                     "create a new token if none has arrived for this time; must be longer than "
-                    "two rounds, with their critical sections; 0: never",
+                    "two rounds, with their critical sections; 0: never. Node i waits i + 1 "
+                    "times as long; with `recall`, i times `acknowledge` longer",
                     .timely = true, .tolerates = DASIM_JOIN_IS_RECOVERY},
     [RECALLS] = {"recall", DASIM_SWITCH, 0, 0, 1,
                  "all nodes give up the old token before there is a new one",

@@ -71,10 +71,10 @@ enum param { WINDOW, POOL, TRIES, FIRST, SHORTEST, LONGEST };
 
 static const dasim_param params[] = {
     [WINDOW] = {"window", DASIM_COUNT, 16, 1, 1024,
-                "largest number of frames in flight to one node"},
+                "largest number of frames in flight to one node, if its share of `pool` allows"},
     [POOL] = {"pool", DASIM_COUNT, 128, 1, 65536,
               "frames that a node can store: sent and not acknowledged, or received too early; the "
-              "nodes to which it sends have equal shares"},
+              "nodes to which it sends have equal shares of three quarters of it"},
     [TRIES] = {"tries", DASIM_COUNT, 15, 1, 1000000,
                "repetitions of a frame without an acknowledgement or a new frame from the other "
                "node before the session ends",
@@ -311,6 +311,11 @@ static void add_share(dasim_node *self, peer *p)
     state *my = self->state;
     p->has_share = 1;
     my->shares++;
+    if (my->shares == 1 && self->params[WINDOW] > params[WINDOW].value &&
+        self->params[WINDOW] > usable_slots(self)) {
+        dasim_note(self, "the `window` is cut to %d frames, three quarters of the `pool`",
+                   (int)usable_slots(self));
+    }
     for (uint32_t i = 0; i < self->nodes; i++) {
         if (my->peers[i].allowed > rest_of_share(self, &my->peers[i])) {
             allow(self, i, rest_of_share(self, &my->peers[i]));

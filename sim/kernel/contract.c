@@ -528,7 +528,15 @@ static uint32_t api_ring_position(dasim_node *self, uint32_t node)
 
 static uint32_t api_ring_node(dasim_node *self, uint64_t position)
 {
-    return ring_node(enter(self)->world, position);
+    const world *w = enter(self)->world;
+    const uint64_t below_zero = position <= UINT32_MAX ? -(uint32_t)position : -position;
+    if (position > 0 && below_zero <= w->node_count) {
+        misuse(self,
+               "it called dasim_ring_node() for position -%" PRIu64
+               "; add self->nodes before you subtract",
+               below_zero);
+    }
+    return ring_node(w, position);
 }
 
 /* --------------------------------------------------------------- timers, clock, randomness */

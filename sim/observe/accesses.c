@@ -83,7 +83,7 @@ struct accesses {
     uint32_t objects_per_page; /* 0: the memory has no pages */
     uint64_t completing;       /* the last record whose handler has completed its own access */
     uint64_t asked[ACCESS_KINDS], completed[ACCESS_KINDS], messages[ACCESS_KINDS];
-    uint64_t given_up, stray_answers;
+    uint64_t given_up, stray_answers, first_stray;
     histogram *time[ACCESS_KINDS];
 };
 
@@ -319,7 +319,9 @@ static access_event on_done(accesses *a, const record *r)
         return ACCESS_OTHER;
     }
     if (!was_open || r->type == DASIM_WRITE_UNCERTAIN) {
-        a->stray_answers += !was_open;
+        if (!was_open && a->stray_answers++ == 0) {
+            a->first_stray = r->number;
+        }
         a->given_up += was_open;
         return ACCESS_OTHER;
     }
@@ -507,6 +509,11 @@ uint64_t accesses_given_up(const accesses *a)
 uint64_t accesses_stray_answers(const accesses *a)
 {
     return a->stray_answers;
+}
+
+uint64_t accesses_first_stray_answer(const accesses *a)
+{
+    return a->first_stray;
 }
 
 bool accesses_messages(const accesses *a, access_kind kind, uint64_t *count)

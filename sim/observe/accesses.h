@@ -39,6 +39,7 @@ uint64_t accesses_asked(const accesses *a, access_kind kind);
 uint64_t accesses_completed(const accesses *a, access_kind kind);
 uint64_t accesses_given_up(const accesses *a);      /* writes that ended with WRITE_UNCERTAIN */
 uint64_t accesses_stray_answers(const accesses *a); /* for which no client waited */
+uint64_t accesses_first_stray_answer(const accesses *a); /* its record; 0: there is none */
 /* Counts the messages that belong to completed accesses. Returns false if this is not known,
  * because the memory has also sent messages after a timer, a start or a duplicate, or because a
  * message has completed only an access of another kind than the one for which it counts. */

@@ -88,7 +88,12 @@ static void put_stray_answers_of(page *p, uint64_t count, const char *source, co
 
 void put_stray_answers(page *p, const metrics *m)
 {
-    put_stray_answers_of(p, m->accesses ? accesses_stray_answers(m->accesses) : 0, "memory", "");
+    if (m->accesses) {
+        char first[64];
+        g_snprintf(first, sizeof first, "; the first one is record %" PRIu64,
+                   accesses_first_stray_answer(m->accesses));
+        put_stray_answers_of(p, accesses_stray_answers(m->accesses), "memory", first);
+    }
     if (m->responses) {
         put_stray_answers_of(p, responses_stray_answers(m->responses), "service",
                              responses_given_up(m->responses) > 0

@@ -396,6 +396,11 @@ static void wrong_timer(dasim_node *self)
     dasim_arm(self, THIRD + 1, 5);
 }
 
+static void negative_position(dasim_node *self)
+{
+    dasim_ring_node(self, dasim_ring_position(self, 0) - 1);
+}
+
 static void wrong_disarm(dasim_node *self)
 {
     dasim_disarm(self, THIRD + 1);
@@ -433,6 +438,8 @@ static const struct {
     {wrong_receiver, "it sent a message to node 2, but the nodes are 0 to 1"},
     {wrong_timer, "it used timer 3, but .timers has only 3" MAY_HAVE_GAP(3)},
     {wrong_disarm, "it used timer 3, but .timers has only 3" MAY_HAVE_GAP(3)},
+    {negative_position,
+     "it called dasim_ring_node() for position -1; add self->nodes before you subtract"},
     {wrong_service, "it sent a request to service 0, but there are no .uses"},
     {no_service, "it sent a request to service 4294967295, but there are no .uses"},
     {long_argument, "it passed an argument of 1048577 bytes, but the maximum is 1048576"},

@@ -665,3 +665,8 @@ Test (explain_processes, the_first_cause_for_a_paused_process_is_its_pause) {
                  "at('100ms', pause(0)), at('500ms', partition({ 0 }, { lasts = '1s' })) } }",
                  "node 0 was paused at 100 ms", true);
 }
+
+Test (explain_processes, a_window_that_the_pool_cuts_is_named) {
+    expect_words(TRANSFER("", "window = 97", "", "10"), "the `window` is cut to 96 frames", true);
+    expect_words(TRANSFER("", "window = 96", "", "10"), "is cut to", false);
+}
