@@ -322,7 +322,9 @@ function whatHappened(run, violation) {
     if (property === 'mutual_exclusion' || property === 'fencing_safe') {
         const rivals = rivalsAt(run, index);
         if (rivals.length > 1) {
-            return of(`${clientsInWords(run, rivals)} ${run.about.resources > 1 ? `hold resource ${rivals[0].resource}` : 'are in the critical section'} at the same time`, rivals);
+            const [unasked] = /node \d+ got a grant without a request[^;]*/.exec(violation.reason) ?? [];
+            const act = run.about.resources > 1 || unasked ? `hold resource ${rivals[0].resource}` : 'are in the critical section';
+            return { ...of(`${clientsInWords(run, rivals)} ${act} at the same time`, rivals), fact: unasked && capitalised(unasked) };
         }
     } else if (property === 'one_leader_per_term') {
         const named = nodesNamed(run, violation.reason), leaders = leadersAt(run, index).filter(({ node }) => named.includes(node)); /* others can have other terms */

@@ -115,7 +115,7 @@ function drawObjects(pen, run, area, system) {
 /* Records have only the first bytes of a long write. */
 const contentOf = (pipe) => pipe.chunks.map(({ text, isWhole }) => (isWhole ? text : `${text}…`)).map((text) => (pipe.keepsTexts ? `[${text}]` : text)).join('');
 
-const isFull = (pipe) => pipe.isFull || pipe.bytes >= PIPE_CAPACITY;
+const isFull = (pipe) => pipe.isFull || (!pipe.isSocket && pipe.bytes >= PIPE_CAPACITY); /* the `buffer` of a socket can be larger */
 
 function stateOfPipe(pipe) {
     const count = countOf(pipe.bytes, 'byte');
@@ -125,7 +125,7 @@ function stateOfPipe(pipe) {
 }
 
 function drawPipe(pen, run, area, pipe, box) {
-    const { size } = area, share = isFull(pipe) ? 1 : pipe.bytes / PIPE_CAPACITY;
+    const { size } = area, share = isFull(pipe) ? 1 : Math.min(pipe.bytes / PIPE_CAPACITY, pipe.isSocket ? 0.9 : 1);
     pen.fillStyle = colours.panel;
     pen.beginPath();
     pen.roundRect(box.x, box.y, box.width, box.height, box.height / 2);

@@ -301,10 +301,10 @@ const isDelayed = (run, m, latency) => usualOnLink(run, m) > 0 && latency > usua
 
 const isDiskFault = (run, i) => run.kind[i] === KIND.NOTE && /^the disk (has a fault|is full: )/.test(bodyOf(run, i));
 
-/* Was the disk of the sender so slow when the message was sent that a few syncs explain its latency? */
-function hasSlowSender(run, m, latency) {
-    const SYNCS_MAX = 4, sent = run.messageSend[m], from = run.node[sent];
-    const note = run.events.subarray(run.eventStart[from], run.eventStart[from] + run.ordinal[sent])
+/* Was the disk so slow at this record of the message, its SEND or its RECEIVE, that a few syncs explain its latency? */
+function hasSlowDisk(run, m, latency, index) {
+    const SYNCS_MAX = 4, node = run.node[index];
+    const note = run.events.subarray(run.eventStart[node], run.eventStart[node] + run.ordinal[index])
         .findLast((i) => run.kind[i] === KIND.NOTE && /^the disk (has a fault|is full|works)/.test(bodyOf(run, i)));
     const [, time, unit] = (note !== undefined && /each sync takes ([\d.]+) (\w+)/.exec(bodyOf(run, note))) || [];
     const isUnused = run.about.missedFaults.some(({ text }) => text.includes('has called me:sync()'));
@@ -318,6 +318,12 @@ function canHaveWaited(run, m, index) {
     const slowsDown = (i) => run.kind[i] === KIND.SLOW || isDiskFault(run, i);
     const isPlain = usualOnLink(run, m) > 0 || (hasPromptNodes(run) && run.number[index] === index + 1);
     return !isPlain || isPausedBetween(run, to, sent, index) || run.node.some((node, i) => node === to && i < index && slowsDown(i));
+}
+
+/* Is a slow receiver the only reason why the message can have waited, and is its service time far too short to matter? */
+function hasHardlyWaited(run, m, latency) {
+    const end = run.messageEnd[m], before = run.events.subarray(run.eventStart[run.node[end]], run.eventStart[run.node[end]] + run.ordinal[end]);
+    return before.every((i) => !isDiskFault(run, i) && (run.kind[i] !== KIND.SLOW || serviceTime(run, i) * FAR_LONGER <= latency));
 }
 
 /* The record at which the receiver became slow, if that explains why the message is late: the node has been busy since the
@@ -449,7 +455,7 @@ function oddMessages(run, scene) {
             found.at(-1).timer = missedTimeout(run, scene, m);
         } else if (own === 0 && scene.reach[from] < 0 && !isDelayed(run, m, latency)) {
             continue;
-        } else if (latency > late && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
+        } else if ((latency > late || (end >= 0 && isDelayed(run, m, latency))) && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
             const isUsual = end >= 0 && usualOnLink(run, m) > 0 && !isDelayed(run, m, latency) && (isOver || !scene.nodes.includes(to));
             if (!isUsual || (!scene.isLasting && (isAbsent || scene.steps.includes(sent)))) {
                 const more = outOfOrder + Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20);
@@ -885,7 +891,8 @@ function markOfReason(run, { kind, m, latency }) {
     if (kind === 'twice') {
         return 'duplicated';
     }
-    return kind === 'changed' || (kind === 'late' && isDelayed(run, m, latency) && slowReceiver(run, m) < 0 && !hasSlowSender(run, m, latency)) ? kind : '';
+    const hasSlowEnd = () => slowReceiver(run, m) >= 0 || [run.messageSend[m], run.messageEnd[m]].some((i) => i >= 0 && hasSlowDisk(run, m, latency, i));
+    return kind === 'changed' || (kind === 'late' && isDelayed(run, m, latency) && !hasSlowEnd()) ? kind : '';
 }
 
 function messageReason(run, { kind, m, by, latency, arrivals, timer }, violation) {
@@ -901,11 +908,13 @@ function messageReason(run, { kind, m, by, latency, arrivals, timer }, violation
         if (slow >= 0) {
             return `${receiver} became slow ${timeInWords(run.at[slow])}, and ${end < 0 ? `has not handled ${missing}` : isPending && isSafety(violation) ? `had not handled ${missing} yet` : `handled ${message} only after ${formatDuration(latency)}`}`;
         }
-        if (hasSlowSender(run, m, latency)) {
+        if (hasSlowDisk(run, m, latency, sent)) {
             return `the disk of node ${run.node[sent]} was slow, and ${end < 0 ? `${missing} has not reached ${to}` : `${message} reached ${receiver} only after ${formatDuration(latency)}${afterwards}`}`;
         }
-        if ((usual === 0 || end < 0) && canHaveWaited(run, m, end < 0 ? run.count - 1 : end)) {
-            return end < 0 ? pending : `${message} needed ${formatDuration(latency)} to reach ${receiver} and to be handled${afterwards}`;
+        if (canHaveWaited(run, m, end < 0 ? run.count - 1 : end)) {
+            const whole = `${message} needed ${formatDuration(latency)} to reach ${receiver} and to be handled${afterwards}`;
+            return end < 0 ? pending : hasSlowDisk(run, m, latency, end) ? `the disk of node ${run.node[end]} was slow, and ${whole}`
+                : isDelayed(run, m, latency) && hasHardlyWaited(run, m, latency) ? `${message} was delayed by about ${formatDuration(latency - usual)} on its way to ${to}` : whole;
         }
         return end < 0 ? `${missing} has not reached ${to}`
             : isDelayed(run, m, latency) ? `${message} was delayed by ${formatDuration(latency - usual)} on its way to ${to}` : `${message} needed ${formatDuration(latency)} to reach ${to}${afterwards}`;

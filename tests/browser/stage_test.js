@@ -475,6 +475,8 @@ function onlyWrittenBytesAreCounted() {
     'a socket has no more bytes than its buffer');
     equal(labels('pipe', 'p:pipe()', ['p:read(r, 100)', 'p:read(r, 65000)']),
         ['full', 'full', '4,900 bytes'], 'the answer to a write makes the count exact');
+    equal(pipeLabels(runOfKeys(`nodes = 1, run = channel.socket { buffer = "208KiB" }, processes = { process(0, function(p)
+        local a = p:socketpair("stream") p:write(a, ("a"):rep(70000)) p:sleep("2ms") end) }`), 1), ['70,000 bytes,empty'], 'a socket can have more room than a pipe');
     const afterDatagram = (calls) => pipeLabels(runOfProcesses('socket',
         `local a, b = p:socketpair("datagram") p:write(a, ("x"):rep(100)) ${calls} p:sleep("2ms")`), 1)[0];
     equal(['p:read(b, 0)', 'p:write(a, ("x"):rep(8150), { timeout = "100us" })',

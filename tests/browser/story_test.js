@@ -489,6 +489,24 @@ function slowNodesAreNamed() {
     claim(/Before that, node 1 became slow at 30\.0 ms, and handled TOKEN .* only after [\d.]+ ms\.$/.test(slow), 'a message that waits for a slow node was not delayed', slow);
     const delayed = ring('at("30ms", slow(1, "1ms")), delay("TOKEN", nth(7), "200ms")');
     claim(/Before that, TOKEN .* was delayed by /.test(delayed), 'a node that is a little slow does not explain a long delay', delayed);
+    const backup = (fault) => explanationOf(runOfText('backup', `local backup = algorithm { name = "backup", provides = "store",
+            requests = { PUT = { value = 0 } }, indications = { GOT = { value = 0 } }, messages = { COPY = { value = 0 } }, stable = { value = 0 },
+            on_request = { PUT = function(me, m) me:send(1, "COPY", m) end },
+            on_message = { COPY = function(me, m) me.value = m.value me:sync() me:indicate("GOT", m) end } }
+        property("in_time", "no value is late", function(run)
+            for _, e in ipairs(run.GOT) do if e.at > 20 * ms then return "node 1 got " .. e.value .. " too late", e end end end)
+        return scenario { nodes = 2, run = backup {}, duration = "1s",
+            faults = { ${fault}, at("1ms", request(0, "PUT", { value = 1 })), at("2ms", request(0, "PUT", { value = 2 })) } }`));
+    const disk = backup('at(0, disk(1, { slow = "100ms" }))'), ended = backup('at(0, slow(1, "100ms", { lasts = "10ms" }))');
+    claim(/Before that, the disk of node 1 was slow, and COPY .* and to be handled/.test(disk), 'nor was one that waits for the disk of its receiver', disk);
+    claim(/Before that, node 1 became slow /.test(ended), 'a slow node is named even if it makes all messages late', ended);
+    const both = explanationOf(runOfText('delayed_and_slow', `return scenario { nodes = 3, run = mutex.coordinator { request_timeout = "10ms", alive_timeout = "5ms" },
+        workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "500ms", entries = 1 },
+        faults = { delay("HOLD", nth(1), "20ms"), at("41.5ms", slow(0, "100ms")) } }`));
+    claim(/HOLD .* and to be handled/.test(both) && !both.includes('delayed by'), 'a long service time is not added to a delay', both);
+    const unasked = explanationOf(runOfText('unasked', `return scenario { nodes = 3, run = mutex.coordinator {},
+        workload = lock_clients { clients = { 1, 2 }, hold = "10ms", entries = 1 }, faults = { duplicate("GRANT", nth(1), "15ms") } }`));
+    claim(/ hold resource 0 at the same time\. Node 1 got a grant without a request/.test(unasked), 'a client that ignores a grant is not in the critical section', unasked);
 }
 
 /* As in lesson 27: the coordinator takes the resource from a holder that does not answer within 5 ms. */
