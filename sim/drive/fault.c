@@ -131,7 +131,9 @@ static void post(faults *f, world *w, uint32_t i, const record *r)
     }
     if (f->posted->len < POSTED_MAX) {
         posting p = {i, occasion_of(r)};
-        world_post(w, f->driver, f->posted->len);
+        const fault *t = &f->config.faults[i];
+        const bool acts_now = !fault_has_delay(t) && action_can_act(f, &t->action);
+        (acts_now ? world_post_action : world_post)(w, f->driver, f->posted->len);
         g_array_append_val(f->posted, p);
     } else if (f->endless == NULL) {
         f->endless = &f->config.faults[i];

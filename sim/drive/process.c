@@ -142,7 +142,20 @@ static void sleep_for(const processes *self, world *w, uint32_t id, const distri
     int64_t after = MAX(0, distribution_sample(time, process_follows_times(self, w) ? 0 : u));
     after = duration_after(after, process_gap(self, w, id, after));
     process_state_of(self, w)->processes[id].until = duration_after(world_now(w), after);
-    process_wake(self, w, id, after);
+    if (after == 0 && world_awaits_action(w)) {
+        world_post(w, self->load.driver, id);
+    } else {
+        process_wake(self, w, id, after);
+    }
+}
+
+/* A request() is an event of its own, so the alarm of the process is set only after the actions. */
+void process_on_post(void *context, world *w, uint64_t id)
+{
+    const processes *self = context;
+    if (process_state_of(self, w)->processes[id].phase == PHASE_SLEEPING) {
+        process_wake(self, w, (uint32_t)id, 0);
+    }
 }
 
 /* The answer comes as an indication. */
@@ -479,10 +492,9 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
             process_answer(self, w, id, answer_immediately(self, w, id, &next));
             return;
         }
-        const uint32_t posted = world_posted(w);
         last = (answer){ANSWER_DONE, true, answer_immediately(self, w, id, &next)};
         /* A fault that the note has triggered must come before the rest of the process. */
-        if (next.kind == OPERATION_NOTE && world_posted(w) != posted) {
+        if (next.kind == OPERATION_NOTE && world_awaits_action(w)) {
             block(self, w, id, &(operation){OPERATION_SLEEP, .timeout = -1});
             return;
         }

@@ -372,6 +372,7 @@ processes *processes_new(world *w, const processes_config *config)
                 .on_crash = on_crash,
                 .on_indication = on_indication,
                 .on_alarm = process_on_alarm,
+                .on_post = process_on_post,
                 .is_stale = process_alarm_is_stale};
     self->load = (client_load){.drain = load_drain,
                                .is_complete = load_is_complete,

@@ -260,6 +260,7 @@ enum { PROCESS_ALARMS_MAX = 2 }; /* that one step leaves pending: its timeout an
 bool process_alarm_is_stale(void *context, const world *w, int64_t at, uint32_t node,
                             uint64_t data);
 void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data);
+void process_on_post(void *context, world *w, uint64_t id);
 
 /* ------------------------------------------------------------------------ process_polling.c */
 

@@ -98,6 +98,7 @@ NOINLINE void calls_forget(world *w)
         call_take(w, &call);
     }
     w->posts_done = w->post_count = 0;
+    w->has_posted_action = false;
 }
 
 /* Returns true if the node is crashing, and this component runs no more handlers; see faults.c. */
@@ -237,6 +238,7 @@ void calls_drain(world *w)
             w->drivers[next.driver].on_post(w->drivers[next.driver].self, w, next.data);
         } else {
             w->posts_done = w->post_count = 0;
+            w->has_posted_action = false;
             return;
         }
     }
@@ -305,7 +307,7 @@ void world_process(world *w, uint32_t node, process_step step, uint64_t cause, c
     emit(w, RECORD_PROCESS, 0, node, NOBODY, step, cause, body, (uint32_t)size, REASON_NONE);
 }
 
-static void append_post(world *w, uint32_t driver_index, uint64_t data)
+void world_post(world *w, uint32_t driver_index, uint64_t data)
 {
     ALWAYS(driver_index < w->driver_count && w->drivers[driver_index].on_post);
     if (w->post_count == w->post_capacity) {
@@ -316,21 +318,21 @@ static void append_post(world *w, uint32_t driver_index, uint64_t data)
     w->posts[w->post_count++] = (post){w->cause, data, driver_index};
 }
 
-void world_post(world *w, uint32_t driver_index, uint64_t data)
+void world_post_action(world *w, uint32_t driver_index, uint64_t data)
 {
-    append_post(w, driver_index, data);
-    w->posted++;
+    world_post(w, driver_index, data);
+    w->has_posted_action = true;
 }
 
-uint32_t world_posted(const world *w)
+bool world_awaits_action(const world *w)
 {
-    return w->posted;
+    return w->has_posted_action;
 }
 
 void world_post_first(world *w, uint32_t driver_index, uint64_t data)
 {
     if (w->posts_done == 0) { /* makes room at the front */
-        append_post(w, driver_index, data);
+        world_post(w, driver_index, data);
         memmove(w->posts + 1, w->posts, (w->post_count - 1) * sizeof *w->posts);
         w->posts_done = 1;
     }

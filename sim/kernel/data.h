@@ -478,7 +478,7 @@ struct world {
     int64_t alarm_delay; /* how long the alarm that is being handled has waited; otherwise 0 */
     post *posts;
     uint32_t posts_done, post_count, post_capacity;
-    uint32_t posted; /* see world_posted() */
+    bool has_posted_action; /* see world_awaits_action() */
 
     unsigned char *changed_body; /* of a message that a driver can change */
     unsigned char *stable_copy;  /* of the node that crashes in the running handler */

@@ -617,9 +617,10 @@ void world_each_undelivered(const world *w, message_visitor visit, void *context
 void world_post(world *w, uint32_t driver_index, uint64_t data);
 /* The same, but before all pending posts: the driver sees the state before they act. */
 void world_post_first(world *w, uint32_t driver_index, uint64_t data);
-/* Changes with each world_post(), but not with world_post_first(). So a driver that compares it
- * before and after a record knows whether another one will act on that record. */
-uint32_t world_posted(const world *w);
+/* world_post() for something that can change the run, such as a fault, and does not only watch. */
+void world_post_action(world *w, uint32_t driver_index, uint64_t data);
+/* Has the current event led to such a post? */
+bool world_awaits_action(const world *w);
 
 /* A random draw of a driver; `purpose` is PURPOSE_DRIVER or higher. Parameters as for chooser. */
 uint64_t world_choose(world *w, uint32_t purpose, uint64_t subject, uint64_t n, uint64_t bound);

@@ -45,7 +45,7 @@ static void on_record(void *self, world *w, const record *r)
     if (!scenario_show(s->scenario, w, r, s->actions)) {
         fail(s);
     } else if (idle && s->actions->len > 0) {
-        world_post(w, s->callback_driver, 0);
+        world_post_action(w, s->callback_driver, 0);
     }
     reach_after_function(s->reach, w);
 }
@@ -80,7 +80,7 @@ static void on_call(void *context, world *w, int function)
         processes_variables_changed(s->processes, w);
     }
     if (s->actions->len > 0) {
-        world_post(w, s->callback_driver, 0);
+        world_post_action(w, s->callback_driver, 0);
     }
     reach_after_function(s->reach, w);
 }
@@ -109,7 +109,7 @@ static void on_resume(void *context, world *w, uint32_t process, const answer *l
     if (next->kind == OPERATION_FAIL) {
         fail(s);
     } else if (s->actions->len > 0) {
-        world_post(w, s->callback_driver, 0);
+        world_post_action(w, s->callback_driver, 0);
     }
     reach_after_function(s->reach, w);
 }

@@ -305,6 +305,14 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
                                                : "an error as the answer to topology",
                             body, "text", NULL);
     }
+    const char *wanted = number == my->init && !my->is_ready           ? "init_ok"
+                         : number == my->topology && my->owes_topology ? "topology_ok"
+                                                                       : type;
+    if (strcmp(type, wanted) != 0) {
+        char what[64];
+        snprintf(what, sizeof what, "an answer without %s under the key `type`", wanted);
+        complain_about_part(self, writer, what, body, "type", NULL);
+    }
     my->owes_topology &= number != my->topology;
     if (number == my->init && !my->is_ready) {
         my->is_ready = true;
@@ -378,6 +386,12 @@ static void carry_out(dasim_node *self, const char *line)
     bool has_body = body && *body == '{';
     json_string(json_member(line, "dest"), service, sizeof service);
     if (services_know(service) && has_body) {
+        if (read_place(self, line, "src", &is_client, &node) && (is_client || node != self->id)) {
+            complain_about_part(self, self->id,
+                                "a request to a service for another sender, but in dasim a service "
+                                "can only answer the node that asks",
+                                line, "src", NULL);
+        }
         dasim_note(self, "%s", line);
         services_send(self, MESSAGE_SERVICE, service, line);
         return;

@@ -436,14 +436,16 @@ static GHashTable *small_constants(const source *s, unsigned max)
 bool source_has_fixed_quorum(const source *s, unsigned nodes)
 {
     GHashTable *constants = small_constants(s, nodes - 1);
-    source_token t, before[2] = {0};
+    source_token t, before[3] = {0};
     bool has = false;
     for (size_t at = 0; !has && next_token(s, at, &t); at = t.at + t.size) {
         const bool is_compared = is_comparison(s, &before[0]);
         const bool is_equality =
             is_compared && (token_is(s, &before[0], "==") ||
                             (token_is(s, &before[0], "=") && s->text[before[0].at - 1] == '~'));
-        const bool is_limit = (is_compared && !is_equality) ||
+        const bool counts_nodes =
+            token_is(s, &before[1], "nodes") || token_is(s, &before[2], "nodes");
+        const bool is_limit = (is_compared && !is_equality && !counts_nodes) ||
                               (token_is(s, &before[0], "-") && token_is(s, &before[1], "nodes") &&
                                before[1].at > 0 && s->text[before[1].at - 1] == '.');
         const bool is_operand =
@@ -452,6 +454,7 @@ bool source_has_fixed_quorum(const source *s, unsigned nodes)
         has = (is_limit && is_integer_in(s, &t, 2, nodes - 1)) ||
               (is_operand && g_hash_table_contains(constants, word));
         g_free(word);
+        before[2] = before[1];
         before[1] = before[0];
         before[0] = t;
     }

@@ -69,3 +69,26 @@ Test (acting_processes, wait_for_the_fault_that_their_note_triggers) {
     expect_words(CRASHED_INSIDE("faults = { on('note', function() end) }"),
                  "every_process_ends holds", true);
 }
+
+#define ASKS_SECOND(keys, first)                                                                   \
+    "local a = algorithm { name = 'a', provides = 'p', requests = { FIRST = {}, SECOND = {} }, "   \
+    "state = { has = false }, on_request = { FIRST = function(me) me.has = true end, "             \
+    "SECOND = function(me) assert(me.has) end } } "                                                \
+    "return scenario { nodes = 1, run = a {}, preempt = false, " keys " processes = { "            \
+    "process(0, function(p) " first " p:ask('SECOND') end) } }"
+
+Test (acting_processes, do_not_overtake_the_request_that_they_have_caused) {
+    expect_words(ASKS_SECOND("", "act(request(0, 'FIRST'))"), "every_process_ends holds", true);
+    expect_words(ASKS_SECOND("faults = { when('note', request(0, 'FIRST')) },", "p:note('now')"),
+                 "every_process_ends holds", true);
+}
+
+#define ENDS_AT(faults)                                                                            \
+    "return scenario { nodes = 1, run = channel.pipe {}, faults = { " faults " }, processes = { "  \
+    "process(0, function(p) local t = p:now() "                                                    \
+    "for i = 1, 50 do p:note(i) end assert(p:now() == t) end) } }"
+
+Test (acting_processes, do_not_wait_for_a_function_that_only_watches) {
+    expect_words(ENDS_AT("when('note', each(), call(function() end))"), "every_process_ends holds",
+                 true);
+}
