@@ -208,7 +208,11 @@ static void measure_all(task *t)
     catalogue *modules = arguments_catalogue_for_runs(t->arguments);
     char **names = words->len > 0 ? NULL : catalogue_names(modules);
     t->is_short = names != NULL;
-    bool goes_on = true;
+    bool goes_on = names == NULL || names[0] != NULL;
+    if (!goes_on) {
+        complain("no algorithms found; --plugin-path names a folder with modules");
+        t->status = EXIT_USAGE;
+    }
     for (guint i = 0; goes_on && (names ? names[i] != NULL : i < words->len); i++) {
         goes_on = measure(t, modules, names ? names[i] : words->pdata[i]);
     }

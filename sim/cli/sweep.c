@@ -36,7 +36,7 @@ static const option options[] = {
     {"run-memory", "MIB", "maximum memory of one run, 0 for no limit (default: 4096)"},
     METRIC_OPTION,
     {"json", NULL, "print progress and results as JSON Lines"},
-    {"quiet", NULL, "print errors only; the exit status has the result"},
+    {"quiet", NULL, "print only errors, and the results of --json; no progress"},
     {0},
 };
 
@@ -294,7 +294,8 @@ static int run_sweep(const sweep_options *o, const display *d)
     if (s.store && !s.interrupted) {
         cli_set_complete();
     }
-    if ((status != EXIT_USAGE || is_complete) && s.store && s.cells->len > 0 && !d->quiet) {
+    if ((status != EXIT_USAGE || is_complete) && s.store && s.cells->len > 0 &&
+        (d->json || !d->quiet)) {
         fine = print_summary(&s, o, d);
     }
     if (!sweep_close(&s) || !fine) {
@@ -355,7 +356,8 @@ const command command_sweep = {
     .options = options,
     .more =
         "Each combination of the values of --grid is a cell, and each cell runs with each seed.\n"
-        "If --out names an existing database, only the missing runs are done. With --chaos, the\n"
+        "If --out names an existing database, only the missing runs are done; the results and the\n"
+        "exit status then include all seeds that it has for these cells. With --chaos, the\n"
         "summary shows the failures in groups of similar ones, and the faults that happened.\n"
         "\n"
         "Exit status: 0 all verdicts as expected; 1 a verdict is unexpected; 2 wrong usage or\n"

@@ -305,14 +305,6 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
                                                : "an error as the answer to topology",
                             body, "text", NULL);
     }
-    const char *wanted = number == my->init && !my->is_ready           ? "init_ok"
-                         : number == my->topology && my->owes_topology ? "topology_ok"
-                                                                       : type;
-    if (strcmp(type, wanted) != 0) {
-        char what[64];
-        snprintf(what, sizeof what, "an answer without %s under the key `type`", wanted);
-        complain_about_part(self, writer, what, body, "type", NULL);
-    }
     my->owes_topology &= number != my->topology;
     if (number == my->init && !my->is_ready) {
         my->is_ready = true;

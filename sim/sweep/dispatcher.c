@@ -202,7 +202,9 @@ static char *reason_of(const dispatcher *d, int status, failure_kind *kind)
     }
     if (WTERMSIG(status) == SIGPROF) {
         *kind = FAILURE_HANGS;
-        return g_strdup_printf("more than %g s of processor time", (double)d->limits.cpu_ms / 1000);
+        return g_strdup_printf(
+            "more than %g s of processor time; if the run is only long, raise --run-time",
+            (double)d->limits.cpu_ms / 1000);
     }
     if (WTERMSIG(status) == RUN_WATCH_STATUS) {
         *kind = FAILURE_HANGS;
