@@ -511,6 +511,10 @@ static void forget_short_end(execution *x, bool cuts_servers)
         is_missing |= saw_end && v->finding.verdict == VERDICT_INCONCLUSIVE &&
                       (v->property->liveness || v->expected != EXPECT_ANY);
     }
+    if (r->status == RUN_SHORT && is_missing && *measures_of(x->scenario) && !r->measure_remark) {
+        r->measure_remark =
+            g_strdup("can have another value in a longer run, which a property needs, too");
+    }
     if (r->status != RUN_SHORT || is_missing) {
         return;
     }

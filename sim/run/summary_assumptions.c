@@ -41,7 +41,9 @@ char *loss_words(const world *w, const record *r)
     return g_strdup_printf("%s from node %" PRIu32 " to node %" PRIu32 " was lost at %s%s",
                            record_type_name(w, r), r->node, r->peer, duration_format(r->at).text,
                            r->reason == REASON_RELAY_DOWN ? " (a node on its fixed route was down)"
-                                                          : "");
+                           : r->reason == REASON_NO_LINK
+                               ? " (no link joins them, and there is no `routing`)"
+                               : "");
 }
 
 static void append_breaking_loss(GString *text, const run_result *r, const record *loss)

@@ -491,13 +491,14 @@ static int me_random(lua_State *L)
         fail_value(L, 2, &p, "", "a number or a list");
     }
     value_require_list(L, 2, "argument 1 of me:random()");
-    lua_Integer count = luaL_len(L, 2), wanted = 1;
-    if (!lua_isnil(L, 3)) {
-        wanted = take_integer(L, 3, &number, 0, count);
-    } else if (count == 0) {
-        lua_pushnil(L);
+    lua_Integer count = luaL_len(L, 2);
+    if (lua_isnil(L, 3)) {
+        if (count > 0) { /* otherwise the result is that nil */
+            lua_geti(L, 2, (lua_Integer)draw(L, c, (uint64_t)count) + 1);
+        }
         return 1;
     }
+    const lua_Integer wanted = take_integer(L, 3, &number, 0, count);
     sandbox_charge(L, (uint64_t)count);
     lua_createtable(L, (int)count, 0); /* 4: those that are left */
     for (lua_Integer i = 1; i <= count; i++) {
@@ -511,9 +512,6 @@ static int me_random(lua_State *L)
         lua_rawseti(L, 5, i);
         lua_rawgeti(L, 4, count);
         lua_rawseti(L, 4, chosen);
-    }
-    if (lua_isnil(L, 3)) {
-        lua_rawgeti(L, 5, 1);
     }
     return 1;
 }

@@ -243,3 +243,15 @@ Test (explain_figures, a_remark_says_how_entries_of_different_clients_are_counte
     expect_words(TWO_AT_ONCE("faults = { at('30ms', request(2, 'ACQUIRE')) }"),
                  "count the messages, but no entry", true);
 }
+
+Test (explain_figures, a_measure_is_in_doubt_if_the_run_was_too_short_for_a_property) {
+    expect_words("local a = algorithm { name = 'a', provides = 'broadcast', "
+                 "promises = { 'reliable_delivery' }, requests = { BROADCAST = { value = 0 } }, "
+                 "indications = { DELIVER = { value = 0 } }, state = { n = 0 }, on_request = { "
+                 "BROADCAST = function(me, m) me:indicate('DELIVER', m) me:arm('t', '10ms') end }, "
+                 "on_timer = { t = function(me) me.n = me.n + 1 me:arm('t', '10ms') end } } "
+                 "measure('count', 'deliveries', function(run) return #run.DELIVER end) "
+                 "return scenario { nodes = 2, run = a {}, duration = '100ms', "
+                 "faults = { at(0, request(0, 'BROADCAST', { value = 1 })) } }",
+                 "which a property needs", true);
+}

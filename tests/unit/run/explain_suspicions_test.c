@@ -269,3 +269,14 @@ Test (explain_suspicions, the_first_lost_heartbeat_is_one_that_has_led_to_the_vi
                          "workload = lock_clients { hold = '50ms', entries = 5 } }",
                  "expires; possible cause: HEARTBEAT from node 4 to node 3 was lost", true);
 }
+
+Test (explain_suspicions, a_missing_link_is_named_as_the_reason_of_a_suspicion) {
+    expect_words("local a = algorithm { name = 'a', provides = 'election', "
+                 "uses = { 'failure_detector' }, promises = { 'agreement_on_leader' }, "
+                 "on_request = { ELECT = function() end }, "
+                 "on_indication = { RESTORE = function() end, "
+                 "SUSPECT = function(me) me:indicate('LEADER', { leader = me.id }) end } } "
+                 "return scenario { nodes = 3, topology = line(), duration = '1s', run = a { "
+                 "failure_detector = failure_detector.heartbeat { all_nodes = true } } }",
+                 "no link joins them", true);
+}
