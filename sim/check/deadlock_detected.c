@@ -21,7 +21,8 @@ typedef struct detection {
     int64_t first_at, last_at;
     uint64_t other_reports;    /* of nodes that were in no cycle */
     ended_cycle unreported;    /* the longest one */
-    ended_cycle *given_up;     /* by node: the last one, see begin_of_retries() */
+    ended_cycle *given_up;     /* by node: the last one, see follow_retries() */
+    uint64_t last_given_up;    /* the record at which a timeout has last ended a cycle */
     uint64_t *releases;        /* by resource: the record of the last one */
     int64_t *requested_at;     /* by node: the time of its last request */
     uint32_t *requested;       /* by node: the resource of that request */
@@ -92,28 +93,39 @@ static int64_t length_of(const ended_cycle *cycle)
     return cycle->end.at - cycle->since.at;
 }
 
-/* The record `r` ends a wait in a cycle. Returns the beginning of the first cycle that it
- * continues: since then, neither the resource nor one of this node was released, and no pause
- * between two attempts was longer than the later one. */
-static moment_of_run begin_of_retries(detection *self, const ended_cycle *cycle, const record *r)
+/* The record `r` ends a wait. Does this wait continue the cycle that its node has last given up?
+ * Since then, neither the resource nor one of this node was released, and no pause between two
+ * attempts was longer than the later one. */
+static bool is_retry(const detection *self, const record *r)
 {
     const uint32_t resource = ((const client_body *)r->body)->resource;
     const int64_t began = self->last_waits[r->node].at;
+    const ended_cycle *last = &self->given_up[r->node];
+    return resource < self->resources && last->since.record > self->releases[resource] &&
+           began - last->end.at <= r->at - began;
+}
+
+/* Dates a cycle that a timeout ends back to the first one that it continues. The timeout of another
+ * client can end the cycle first, and then this one finds none. */
+static void follow_retries(detection *self, ended_cycle *cycle, const record *r)
+{
     ended_cycle *last = &self->given_up[r->node];
-    const bool continues = resource < self->resources &&
-                           last->since.record > self->releases[resource] &&
-                           began - last->end.at <= r->at - began;
-    *last = (ended_cycle){.since = continues ? last->since : cycle->since, .end = cycle->end};
-    return last->since;
+    if (cycle->ended_by == RECORD_CLIENT) {
+        cycle->since = is_retry(self, r) ? last->since : cycle->since;
+        *last = *cycle;
+        self->last_given_up = r->number;
+    } else if (r->kind == RECORD_CLIENT && r->type == CLIENT_QUITS && r->body &&
+               r->size >= sizeof(client_body) && self->last_given_up > last->end.record &&
+               is_retry(self, r)) {
+        last->end = (moment_of_run){r->number, r->at};
+    }
 }
 
 /* Any report since the beginning of the cycle can have been about it. */
 static void keep_unreported(detection *self, const record *r)
 {
     ended_cycle cycle = wait_graph_ended_cycle(self->graph, r);
-    if (cycle.ended_by == RECORD_CLIENT) {
-        cycle.since = begin_of_retries(self, &cycle, r);
-    }
+    follow_retries(self, &cycle, r);
     bool is_reported = self->reports > 0 && self->last_at >= cycle.since.at;
     if (!is_reported && length_of(&cycle) > length_of(&self->unreported)) {
         self->unreported = cycle;

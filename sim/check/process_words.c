@@ -78,6 +78,13 @@ static void append_holders(const process_graph *g, GString *text, const process 
                                duration_format(p->blocked.ended_at).text);
         return;
     }
+    for (uint32_t node = 0; count == 0 && p->body.awaits == AWAITS_RESOURCE && node < g->nodes;
+         node++) {
+        if (node != p->node && wait_graph_holds(g->locks, node, p->body.object)) {
+            g_string_append_printf(text, ", which the client of node %" PRIu32 " holds", node);
+            return;
+        }
+    }
     bool is_own = count == 1 && nth_blocker(g, p, 0, &holder) && holder == p;
     g_string_append(text, is_own      ? " holds itself"
                           : count > 1 ? " hold"

@@ -572,8 +572,12 @@ static void go_on(const processes *self, world *w, uint32_t id)
 static bool lease_may_be_over(const processes *self, const world *w, uint32_t id)
 {
     const process_state *s = process_state_of(self, w);
-    return s->processes[id].holds > 0 &&
-           world_has_overdue_timer(w, process_node(self, s, id), self->mutex);
+    bool may = false;
+    for (uint32_t i = 0; s->processes[id].holds > 0 && self->mutex_parts >> i != 0; i++) {
+        may |= (self->mutex_parts >> i & 1) &&
+               world_has_overdue_timer(w, process_node(self, s, id), i);
+    }
+    return may;
 }
 
 /* The overdue timer is usually the next event. If the process is here for the second time at one

@@ -361,6 +361,7 @@ processes *processes_new(world *w, const processes_config *config)
         self->patience[i].components = 1u << i | stack_used_by(world_config_of(w), i);
     }
     self->mutex = find_component(w, DASIM_MUTEX);
+    self->mutex_parts = stack_carriers_of(world_config_of(w), self->mutex);
     self->memory = find_component(w, DASIM_MEMORY);
     self->election = find_component(w, DASIM_ELECTION);
     self->resources = world_config_of(w)->resources;

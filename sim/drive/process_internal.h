@@ -219,6 +219,7 @@ struct processes {
         uint32_t components;          /* a bit for this one, and for each that it uses */
     } patience[STACK_MAX];            /* see process_repeat.c */
     uint32_t mutex, memory, election; /* components; STACK_MAX: there is none */
+    uint32_t mutex_parts; /* bits: `mutex` and the components below it that can have a lease */
     const struct known_channel *known_channels[STACK_MAX]; /* by component; NULL: not known */
     uint32_t hosts;
     uint32_t *host_of; /* by node; NOBODY: it has no processes */

@@ -670,3 +670,29 @@ Test (explain_processes, a_window_that_the_pool_cuts_is_named) {
     expect_words(TRANSFER("", "window = 97", "", "10"), "the `window` is cut to 96 frames", true);
     expect_words(TRANSFER("", "window = 96", "", "10"), "is cut to", false);
 }
+
+Test (explain_processes, a_lease_below_another_lock_expires_during_a_pause) {
+    expect_words(
+        "return scenario { nodes = 2, run = mutex.chandy_misra_haas { "
+        "mutex = mutex.coordinator { lease = '50ms', request_timeout = '10ms' } }, "
+        "faults = { at('15ms', pause(1, { lasts = '200ms' })) }, processes = { "
+        "process(1, function(p) p:lock(0) p:sleep('20ms') assert(not p:unlock(0)) end) } }",
+        "every_process_ends holds", true);
+}
+
+Test (explain_processes, retries_stay_one_deadlock_if_their_timeouts_change_their_order) {
+    expect_words("local function w(a, b) return function(p) p:lock(a) p:sleep('10ms') "
+                 "while not p:lock(b, { timeout = '20ms' }) do p:sleep('1ms') end end end "
+                 "return scenario { nodes = 3, resources = 2, duration = '2s', "
+                 "run = mutex.chandy_misra_haas { mutex = mutex.coordinator {} }, "
+                 "processes = { process(1, w(0, 1)), process(2, w(1, 0)) } }",
+                 "deadlock_detected inconclusive", true);
+}
+
+Test (explain_processes, a_holder_that_is_no_process_is_named) {
+    expect_words(
+        "return scenario { nodes = 3, resources = 2, run = mutex.coordinator {}, workload = "
+        "lock_clients { clients = { 2 }, entries = 1, together = 2, ordered = true }, "
+        "processes = { process(1, function(p) p:lock(1) p:sleep('10ms') p:lock(0) end) } }",
+        "resource 0, which the client of node 2 holds", true);
+}
