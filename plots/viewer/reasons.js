@@ -299,6 +299,9 @@ function usualOnLink(run, m) {
 /* Other links say nothing about this one, so a message is never called delayed if its usual latency is unknown. */
 const isDelayed = (run, m, latency) => usualOnLink(run, m) > 0 && latency > usualOnLink(run, m) * LATE;
 
+/* More than jitter explains. lateLatency() misses it if most messages of the run are so slow. */
+const isFarTooSlow = (run, m, latency) => usualOnLink(run, m) > 0 && latency > usualOnLink(run, m) * FAR_LONGER;
+
 const isDiskFault = (run, i) => run.kind[i] === KIND.NOTE && /^the disk (has a fault|is full: )/.test(bodyOf(run, i));
 
 /* Was the disk so slow at this record of the message, its SEND or its RECEIVE, that a few syncs explain its latency? */
@@ -320,10 +323,11 @@ function canHaveWaited(run, m, index) {
     return !isPlain || isPausedBetween(run, to, sent, index) || run.node.some((node, i) => node === to && i < index && slowsDown(i));
 }
 
-/* Is a slow receiver the only reason why the message can have waited, and is its service time far too short to matter? */
+/* Is a slow receiver the only reason why the message can have waited, and are its service times far too short to matter? */
 function hasHardlyWaited(run, m, latency) {
     const end = run.messageEnd[m], before = run.events.subarray(run.eventStart[run.node[end]], run.eventStart[run.node[end]] + run.ordinal[end]);
-    return before.every((i) => !isDiskFault(run, i) && (run.kind[i] !== KIND.SLOW || serviceTime(run, i) * FAR_LONGER <= latency));
+    const served = before.filter((i) => i > run.messageSend[m] && [KIND.RECEIVE, KIND.TIMER].includes(run.kind[i])).length; /* with the message itself */
+    return before.every((i) => !isDiskFault(run, i) && (run.kind[i] !== KIND.SLOW || served * serviceTime(run, i) * FAR_LONGER <= latency));
 }
 
 /* The record at which the receiver became slow, if that explains why the message is late: the node has been busy since the
@@ -455,7 +459,7 @@ function oddMessages(run, scene) {
             found.at(-1).timer = missedTimeout(run, scene, m);
         } else if (own === 0 && scene.reach[from] < 0 && !isDelayed(run, m, latency)) {
             continue;
-        } else if ((latency > late || (end >= 0 && isDelayed(run, m, latency))) && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
+        } else if ((latency > late || (end >= 0 && isFarTooSlow(run, m, latency))) && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
             const isUsual = end >= 0 && usualOnLink(run, m) > 0 && !isDelayed(run, m, latency) && (isOver || !scene.nodes.includes(to));
             if (!isUsual || (!scene.isLasting && (isAbsent || scene.steps.includes(sent)))) {
                 const more = outOfOrder + Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20);

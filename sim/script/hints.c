@@ -7,14 +7,16 @@
 
 #define UNIT_HINT "; to calculate with a unit, write 5 * ms instead of \"5ms\""
 
-/* "5ms" or "ms" */
+/* "5ms", "5 sec" or "ms", but not "2 items of " */
 static bool has_unit(const char *text, size_t length)
 {
+    if (g_ascii_isdigit(*text)) {
+        return strchr(" :=", text[length - 1]) == NULL;
+    }
     char with_number[64];
-    g_snprintf(with_number, sizeof with_number, "%s%.*s", g_ascii_isalpha(*text) ? "1" : "",
-               (int)MIN(length, sizeof with_number), text);
+    g_snprintf(with_number, sizeof with_number, "1%.*s", (int)MIN(length, 32), text);
     quantity q;
-    return quantity_parse(with_number, &q, NULL) == UNITS_FINE;
+    return length > 0 && quantity_parse(with_number, &q, NULL) == UNITS_FINE;
 }
 
 const char *hint_for_value(const char *message)

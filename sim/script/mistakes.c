@@ -772,11 +772,11 @@ static void refuse_late_change(lua_State *L)
     }
 }
 
-/* As after two loops with list[i] = process(...). A parameter can choose among processes. */
+/* As after two loops with list[i] = process(...). */
 static void find_lost_processes(const script *s)
 {
     const uint32_t used = s->out->process_count;
-    if (used > 0 && s->made_processes > used && s->out->params->len == 0) {
+    if (used > 0 && s->made_processes > used && source_stores_twice_by_index(&s->text, "process")) {
         note_unused_part(s->L, g_strdup_printf("the file makes %u processes, but `processes` has "
                                                "only %u; does one replace another in the list?",
                                                s->made_processes, used));
@@ -794,7 +794,8 @@ static const char *meant_error(const source *text, const char *tested)
     }
     const char *near = nearest_name(tested, names, G_N_ELEMENTS(names) - 1);
     const char *meant = strcmp(tested, "EWOULDBLOCK") == 0      ? "EAGAIN"
-                        : near && strncmp(near, tested, 3) == 0 ? near
+                        : strcmp(tested, "ENOTSUP") == 0        ? "EOPNOTSUPP"
+                        : near && strncmp(near, tested, 5) == 0 ? near
                                                                 : NULL;
     return meant && !source_compares_text(text, meant) && !source_makes_text(text, tested) ? meant
                                                                                            : NULL;

@@ -94,6 +94,10 @@ int method_stop(lua_State *L, const char *method, operation what, lua_KFunction 
                 method);
     }
     *s->next = what;
+    if (what.kind ==
+        OPERATION_NOTE) { /* it can have to wait for a fault; SIGPIPE has a note, too */
+        s->running->next_method = strcmp(method, "p:note") == 0 ? "note" : "exit";
+    }
     if (what.kind == OPERATION_RANDOM) {
         s->running->draws++;
         process_note_surprise(L, s->running);

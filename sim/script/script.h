@@ -188,7 +188,7 @@ typedef struct process_handle {
     bool has_acted;          /* it has called act() since it last continued */
     uint32_t repairs;        /* of a family: see scenario_process_repairs() */
     bool serves;             /* it has called p:serve() */
-    const char *next_method; /* "lock": it waits for its act() before this call; or NULL */
+    const char *next_method; /* "lock": it waits for actions at this call; or NULL */
     const char *taken;       /* service that another client of the node uses */
     int function, self;      /* references in Lua's registry */
     sandbox_thread thread;

@@ -477,6 +477,19 @@ bool source_uses_as_index(const source *s, const char *name, const char *list)
     return source_is_spent(s);
 }
 
+bool source_stores_twice_by_index(const source *s, const char *name)
+{
+    source_token t, before[2] = {0};
+    int count = 0;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        count +=
+            token_is(s, &t, name) && token_is(s, &before[0], "=") && token_is(s, &before[1], "]");
+        before[1] = before[0];
+        before[0] = t;
+    }
+    return count > 1;
+}
+
 enum { TEXT_COMPARED = 1, TEXT_RETURNED = 2, TEXT_ELSEWHERE = 4 };
 
 /* "sent" == e.kind */

@@ -504,6 +504,10 @@ function slowNodesAreNamed() {
         workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "500ms", entries = 1 },
         faults = { delay("HOLD", nth(1), "20ms"), at("41.5ms", slow(0, "100ms")) } }`));
     claim(/HOLD .* and to be handled/.test(both) && !both.includes('delayed by'), 'a long service time is not added to a delay', both);
+    const jitter = explanationOf(runOfText('jitter_and_pause', `return scenario { nodes = 3, run = mutex.coordinator { request_timeout = "10ms", alive_timeout = "5ms" },
+        links = { latency = uniform("0.5ms", "3ms") }, workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "50ms", entries = 1 },
+        faults = { at("20ms", pause(1, { lasts = "30ms" })) } }`));
+    claim(jitter.includes('Before that, node 1 was paused'), 'the usual spread of a link is no delay', jitter);
     const unasked = explanationOf(runOfText('unasked', `return scenario { nodes = 3, run = mutex.coordinator {},
         workload = lock_clients { clients = { 1, 2 }, hold = "10ms", entries = 1 }, faults = { duplicate("GRANT", nth(1), "15ms") } }`));
     claim(/ hold resource 0 at the same time\. Node 1 got a grant without a request/.test(unasked), 'a client that ignores a grant is not in the critical section', unasked);

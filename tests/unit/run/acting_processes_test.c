@@ -92,3 +92,10 @@ Test (acting_processes, do_not_wait_for_a_function_that_only_watches) {
     expect_words(ENDS_AT("when('note', each(), call(function() end))"), "every_process_ends holds",
                  true);
 }
+
+Test (acting_processes, are_shown_in_the_note_that_has_paused_them) {
+    expect_words("return scenario { nodes = 1, run = channel.pipe {}, "
+                 "faults = { when('note', pause(0)) }, "
+                 "processes = { process(0, function(p) p:note('here') end) } }",
+                 "is in p:note(...) on node 0, which stays paused", true);
+}
