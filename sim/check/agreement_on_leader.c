@@ -100,8 +100,7 @@ static void on_record(void *state, const world *w, const record *r)
     leader_step step = leadership_record(self->history, r, &named);
     bool is_call =
         r->kind == RECORD_REQUEST && r->type == DASIM_ELECT && r->component == self->component;
-    if (is_call || step == LEADER_NAMED ||
-        (r->kind == RECORD_SEND && r->component == self->component)) {
+    if (is_call || step == LEADER_NAMED || leadership_is_message(self->history, r)) {
         self->active = r->number;
         self->unnoticed.number = 0;
     } else if (step == LEADER_BOOT) {

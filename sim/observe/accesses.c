@@ -427,6 +427,11 @@ static void find_facts(accesses *a, const world_config *config)
             facts.requester_at != NO_FIELD || facts.is_from_requester || facts.is_to_requester;
     }
     a->objects_per_page = objects_per_page(config, a->component);
+    /* A memory below serves the faults of several accesses in one chain of messages. */
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        a->has_unknown |=
+            i != a->component && (a->components >> i & 1) && objects_per_page(config, i) > 0;
+    }
 }
 
 accesses *accesses_new(const world *w, int64_t warm_up, early_messages *early)

@@ -16,6 +16,7 @@ struct leadership {
     bool is_idle, has_had_leader;
     bool has_only_calls; /* ELECT is its only request */
     uint8_t component;
+    uint32_t parts;   /* bits: it, and the elections that it uses */
     bool *lives;      /* by node */
     uint32_t *leader; /* by node: the node that it names; NOBODY */
     uint32_t *names;  /* by node: how many live nodes name it */
@@ -35,6 +36,8 @@ leadership *leadership_new_for(const world *w, uint32_t component)
     leadership *l = g_new0(leadership, 1);
     l->nodes = config->nodes;
     l->component = (uint8_t)component;
+    l->parts =
+        1u << component | (world_below(w, component) & stack_providers(config, DASIM_ELECTION));
     l->agreed = NOBODY;
     l->is_idle = service_is(config->stack[component].algorithm->provides, DASIM_ELECTION);
     l->is_log = !l->is_idle;
@@ -126,12 +129,18 @@ bool leadership_is_call(const leadership *l, const record *r)
            (r->type == DASIM_ELECT || r->type == l->campaign);
 }
 
+bool leadership_is_message(const leadership *l, const record *r)
+{
+    return r->kind == RECORD_SEND && (l->parts >> r->component & 1);
+}
+
 bool leadership_begins(leadership *l, const record *r)
 {
     bool is_start = r->kind == RECORD_SEND   ? l->is_idle
                     : r->kind == RECORD_NOTE ? r->reason == REASON_WAITS && l->has_only_calls
                                              : leadership_is_call(l, r);
-    if (l->naming > 0 || l->is_called || r->component != l->component) {
+    if (l->naming > 0 || l->is_called ||
+        !(r->kind == RECORD_SEND ? leadership_is_message(l, r) : r->component == l->component)) {
         return false;
     }
     l->is_called = is_start || (l->is_log && r->kind == RECORD_SEND);

@@ -33,6 +33,8 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
 
 /* Is the record a request for an election: ELECT, or the CAMPAIGN of a log? */
 bool leadership_is_call(const leadership *l, const record *r);
+/* Is it a SEND of the election, or of another one that it uses? */
+bool leadership_is_message(const leadership *l, const record *r);
 /* Is the record the first request for an election while no live node names a leader, or the first
  * message of an idle election? Then nobody has waited for a leader before. A node that has given up
  * its leader, and names nobody, already waits, and so does a log that has sent messages by

@@ -740,6 +740,26 @@ static void refuse_untrusted_calls(lua_State *L, int line, const scenario *out)
     }
 }
 
+static void refuse_transport_in_lua(lua_State *L, int line, const scenario *out)
+{
+    for (uint32_t i = 0; i < out->world.stack_size; i++) {
+        const dasim_algorithm *a = out->stack[i].algorithm;
+        const bool sends_bytes = !out->stack[i].is_of_user && algorithm_provides(a, DASIM_CHANNEL);
+        const uint32_t transports = sends_bytes ? stack_used_by(&out->world, i) &
+                                                      stack_providers(&out->world, DASIM_TRANSPORT)
+                                                : 0;
+        for (uint32_t k = 0; k < out->world.stack_size; k++) {
+            if ((transports >> k & 1) && out->stack[k].is_of_user &&
+                out->stack[k].file[0] == '\0') {
+                fail_at(L, line,
+                        "channel.%s cannot use the transport %s, because Lua cannot pass on the "
+                        "bytes of a frame; write the transport in C",
+                        a->name, name_as_written(L, out->stack[k].algorithm->name));
+            }
+        }
+    }
+}
+
 void stack_read(const reader *r, scenario *out)
 {
     location p;
@@ -751,5 +771,6 @@ void stack_read(const reader *r, scenario *out)
         offer(r->L, &p, workload_service(r), out);
     }
     refuse_untrusted_calls(r->L, r->line, out);
+    refuse_transport_in_lua(r->L, r->line, out);
     lua_pop(r->L, 1);
 }

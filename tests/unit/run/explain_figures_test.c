@@ -255,3 +255,15 @@ Test (explain_figures, a_measure_is_in_doubt_if_the_run_was_too_short_for_a_prop
                  "faults = { at(0, request(0, 'BROADCAST', { value = 1 })) } }",
                  "which a property needs", true);
 }
+
+Test (explain_figures, a_memory_above_one_with_pages_has_no_costs_by_kind) {
+    expect_words(
+        "local wrap = algorithm { name = 'wrap', provides = 'memory', uses = { 'memory' }, "
+        "on_request = { READ = function() end, "
+        "WRITE = function(me, m) me:request('memory', 'WRITE', m) end }, "
+        "on_indication = { WRITE_DONE = function(me, m) me:indicate('WRITE_DONE', m) end, "
+        "READ_DONE = function() end, WRITE_UNCERTAIN = function() end } } "
+        "return scenario { nodes = 3, run = wrap { memory = memory.write_invalidate {} }, "
+        "workload = programs { [1] = { write(0, 1) } } }",
+        "messages per write", false);
+}

@@ -66,6 +66,16 @@ Test (times, a_local_read_does_not_shorten_the_wait_of_a_paused_client) {
             "time_to_recover_ns", "997000000");
 }
 
+Test (times, an_election_begins_with_a_message_of_the_election_below) {
+    run_has("local wrap = algorithm { name = 'wrap', provides = 'election', uses = { 'election' }, "
+            "on_request = { ELECT = function(me) me:request('election', 'ELECT') end }, "
+            "on_indication = { LEADER = function(me, m) me:indicate('LEADER', m) end } } "
+            "return scenario { nodes = 3, duration = '2s', run = wrap { election = "
+            "election.chang_roberts { failure_detector = failure_detector.heartbeat {} } }, "
+            "faults = { at('700ms', crash(0, { lasts = '500ms' })) } }",
+            "time_to_recover_ns", "6000000");
+}
+
 /* Node 0 remains the leader, but it needs one of the others for the command. */
 #define LATE_COMMAND(faults)                                                                       \
     "return scenario { nodes = 3, run = log.raft { timeout = 0 }, duration = '1s', faults = { "    \
