@@ -19,13 +19,13 @@ typedef struct detection {
     uint64_t reports;    /* of cycles that may have existed */
     uint32_t first_node; /* the first of these reports */
     int64_t first_at, last_at;
-    uint64_t other_reports;    /* of nodes that were in no cycle */
-    ended_cycle unreported;    /* the longest one */
-    ended_cycle *given_up;     /* by node: the last one, see follow_retries() */
-    uint64_t last_given_up;    /* the record at which a timeout has last ended a cycle */
-    uint64_t *releases;        /* by resource: the record of the last one */
-    int64_t *requested_at;     /* by node: the time of its last request */
-    uint32_t *requested;       /* by node: the resource of that request */
+    uint64_t other_reports; /* of nodes that were in no cycle */
+    ended_cycle unreported; /* the longest one */
+    ended_cycle *given_up;  /* by node: the last one, see follow_retries() */
+    bool *was_in_cycle;     /* by node: at the timeout of another client, since its own last one */
+    uint64_t *releases;     /* by resource: the record of the last one */
+    int64_t *requested_at;  /* by node: the time of its last request */
+    uint32_t *requested;    /* by node: the resource of that request */
     moment_of_run *last_waits; /* by node: when one of its clients last began to wait */
     /* The shortest wait for a grant that was not immediate; 0: there was none. It stands for the
      * delays of messages, because a trace does not contain the links. */
@@ -43,6 +43,7 @@ static void *make(const property *p, const world *w)
     self->reporters = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     self->last_waits = g_new0(moment_of_run, world_nodes(w));
     self->given_up = g_new0(ended_cycle, world_nodes(w));
+    self->was_in_cycle = g_new0(bool, world_nodes(w));
     self->releases = g_new0(uint64_t, self->resources);
     self->requested_at = g_new0(int64_t, world_nodes(w));
     self->requested = g_new0(uint32_t, world_nodes(w));
@@ -107,25 +108,29 @@ static bool is_retry(const detection *self, const record *r)
 
 /* Dates a cycle that a timeout ends back to the first one that it continues. The timeout of another
  * client can end the cycle first, and then this one finds none. */
-static void follow_retries(detection *self, ended_cycle *cycle, const record *r)
+static void follow_retries(detection *self, uint32_t nodes, ended_cycle *cycle, const record *r)
 {
     ended_cycle *last = &self->given_up[r->node];
     if (cycle->ended_by == RECORD_CLIENT) {
         cycle->since = is_retry(self, r) ? last->since : cycle->since;
         *last = *cycle;
-        self->last_given_up = r->number;
+        for (uint32_t node = 0; node < nodes; node++) {
+            self->was_in_cycle[node] =
+                node != r->node && self->given_up[node].since.record > 0 &&
+                (self->was_in_cycle[node] || wait_graph_node_may_be_in_cycle(self->graph, node));
+        }
     } else if (r->kind == RECORD_CLIENT && r->type == CLIENT_QUITS && r->body &&
-               r->size >= sizeof(client_body) && self->last_given_up > last->end.record &&
-               is_retry(self, r)) {
+               r->size >= sizeof(client_body) && self->was_in_cycle[r->node] && is_retry(self, r)) {
         last->end = (moment_of_run){r->number, r->at};
+        self->was_in_cycle[r->node] = false;
     }
 }
 
 /* Any report since the beginning of the cycle can have been about it. */
-static void keep_unreported(detection *self, const record *r)
+static void keep_unreported(detection *self, const world *w, const record *r)
 {
     ended_cycle cycle = wait_graph_ended_cycle(self->graph, r);
-    follow_retries(self, &cycle, r);
+    follow_retries(self, world_nodes(w), &cycle, r);
     bool is_reported = self->reports > 0 && self->last_at >= cycle.since.at;
     if (!is_reported && length_of(&cycle) > length_of(&self->unreported)) {
         self->unreported = cycle;
@@ -147,12 +152,11 @@ static void measure_round_trip(detection *self, lock_step step, uint32_t resourc
 
 static void on_record(void *state, const world *w, const record *r)
 {
-    (void)w;
     detection *self = state;
     uint32_t resource = 0;
     lock_step step = lock_step_of(self->component, self->resources, r, &resource);
     if (r->kind == RECORD_CRASH || r->kind == RECORD_CLIENT) {
-        keep_unreported(self, r);
+        keep_unreported(self, w, r);
     }
     if (step == LOCK_ACQUIRE || (r->kind == RECORD_CLIENT && r->type == CLIENT_WAITS)) {
         self->last_waits[r->node] = (moment_of_run){r->number, r->at};
@@ -326,6 +330,7 @@ static void destroy(void *state)
     g_array_free(self->reporters, TRUE);
     g_free(self->last_waits);
     g_free(self->given_up);
+    g_free(self->was_in_cycle);
     g_free(self->releases);
     g_free(self->requested_at);
     g_free(self->requested);

@@ -11,7 +11,9 @@
 static bool has_unit(const char *text, size_t length)
 {
     if (g_ascii_isdigit(*text)) {
-        return strchr(" :=", text[length - 1]) == NULL;
+        const char *unit = text + strspn(text, "0123456789.");
+        unit += *unit == ' ' && unit[1] != '\'';
+        return unit + strcspn(unit, " ,:='") == text + length;
     }
     char with_number[64];
     g_snprintf(with_number, sizeof with_number, "1%.*s", (int)MIN(length, 32), text);

@@ -776,7 +776,7 @@ static void refuse_late_change(lua_State *L)
 static void find_lost_processes(const script *s)
 {
     const uint32_t used = s->out->process_count;
-    if (used > 0 && s->made_processes > used && source_stores_twice_by_index(&s->text, "process")) {
+    if (used > 0 && s->made_processes > used && source_fills_one_list(&s->text, "process")) {
         note_unused_part(s->L, g_strdup_printf("the file makes %u processes, but `processes` has "
                                                "only %u; does one replace another in the list?",
                                                s->made_processes, used));
@@ -789,13 +789,18 @@ static const char *meant_error(const source *text, const char *tested)
 #define NAME_OF(name, number) #name,
     static const char *const names[] = {DASIM_ERRORS(NAME_OF) NULL};
 #undef NAME_OF
-    if (tested[0] != 'E' || g_strv_contains(names, tested)) {
+    /* Errors of POSIX that dasim does not have. They only look like misspelt ones. */
+    static const char *const others[] = {"EBADMSG", "EHOSTDOWN", "ENETRESET", "ENODATA",
+                                         "ENOEXEC", "ENOLINK",   "ENOMSG",    "ENOSR",
+                                         "ENOSTR",  "ENOTEMPTY", "EPROTO",    "ETIME",
+                                         NULL};
+    if (tested[0] != 'E' || g_strv_contains(names, tested) || g_strv_contains(others, tested)) {
         return NULL;
     }
     const char *near = nearest_name(tested, names, G_N_ELEMENTS(names) - 1);
     const char *meant = strcmp(tested, "EWOULDBLOCK") == 0      ? "EAGAIN"
                         : strcmp(tested, "ENOTSUP") == 0        ? "EOPNOTSUPP"
-                        : near && strncmp(near, tested, 5) == 0 ? near
+                        : near && strncmp(near, tested, 3) == 0 ? near
                                                                 : NULL;
     return meant && !source_compares_text(text, meant) && !source_makes_text(text, tested) ? meant
                                                                                            : NULL;

@@ -96,7 +96,7 @@ int method_stop(lua_State *L, const char *method, operation what, lua_KFunction 
     *s->next = what;
     if (what.kind ==
         OPERATION_NOTE) { /* it can have to wait for a fault; SIGPIPE has a note, too */
-        s->running->next_method = strcmp(method, "p:note") == 0 ? "note" : "exit";
+        s->running->next_method = strcmp(method, "p:note") == 0 ? "note" : "write";
     }
     if (what.kind == OPERATION_RANDOM) {
         s->running->draws++;

@@ -93,8 +93,9 @@ bool source_assigns_field(const source *s, const char *table, const char *field)
 bool source_computes_field(const source *s, const char *field);
 /* Returns true if it contains `list[name`, or `for name,`: a loop with this key and a value. */
 bool source_uses_as_index(const source *s, const char *name, const char *list);
-/* Returns true if it contains `] = name` twice. */
-bool source_stores_twice_by_index(const source *s, const char *name);
+/* Returns true if it contains `list[i] = name`, always with the same list. `list[#list + 1]` does
+ * not count. */
+bool source_fills_one_list(const source *s, const char *name);
 /* Returns true if the source compares a value with this number, or a loop ends at it. */
 bool source_counts_to(const source *s, unsigned number);
 /* The first `n = n + 1` that `n = n - 1` follows in the same block, without a call between them in

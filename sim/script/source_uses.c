@@ -477,17 +477,28 @@ bool source_uses_as_index(const source *s, const char *name, const char *list)
     return source_is_spent(s);
 }
 
-bool source_stores_twice_by_index(const source *s, const char *name)
+bool source_fills_one_list(const source *s, const char *name)
 {
-    source_token t, before[2] = {0};
-    int count = 0;
+    source_token t, before[2] = {0}, indexed = {0}, list = {0};
+    bool appends = false;
     for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
-        count +=
-            token_is(s, &t, name) && token_is(s, &before[0], "=") && token_is(s, &before[1], "]");
+        if (token_is(s, &before[0], "[")) {
+            indexed = before[1];
+            appends = token_is(s, &t, "#");
+        }
+        if (token_is(s, &t, name) && token_is(s, &before[0], "=") && token_is(s, &before[1], "]") &&
+            !appends) {
+            if (list.size > 0 &&
+                (list.size != indexed.size ||
+                 memcmp(s->text + list.at, s->text + indexed.at, list.size) != 0)) {
+                return false;
+            }
+            list = indexed;
+        }
         before[1] = before[0];
         before[0] = t;
     }
-    return count > 1;
+    return list.size > 0;
 }
 
 enum { TEXT_COMPARED = 1, TEXT_RETURNED = 2, TEXT_ELSEWHERE = 4 };

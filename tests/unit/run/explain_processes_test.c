@@ -696,3 +696,19 @@ Test (explain_processes, a_holder_that_is_no_process_is_named) {
         "processes = { process(1, function(p) p:lock(1) p:sleep('10ms') p:lock(0) end) } }",
         "resource 0, which the client of node 2 holds", true);
 }
+
+Test (explain_processes, timeouts_in_another_cycle_do_not_prolong_a_deadlock) {
+    expect_words(
+        "local T = { timeout = '30ms' } "
+        "local function polls(p) p:lock(0) p:sleep('10ms') "
+        "while not p:lock(1, T) do p:sleep('1ms') end p:unlock(1) p:unlock(0) end "
+        "local function works(p) p:lock(1) p:sleep('20ms') p:lock(0, T) p:sleep('3s') "
+        "p:lock(0, T) p:unlock(1) end "
+        "local function w(a, b) return function(p) for i = 1, 150 do p:lock(a) p:sleep('5ms') "
+        "if p:lock(b, { timeout = '10ms' }) then p:unlock(b) end p:unlock(a) "
+        "p:sleep(25 * ms - p:now() % (25 * ms)) end end end "
+        "return scenario { nodes = 4, resources = 4, "
+        "run = mutex.chandy_misra_haas { mutex = mutex.coordinator {} }, processes = { "
+        "process(0, polls), process(1, works), process(2, w(2, 3)), process(3, w(3, 2)) } }",
+        "deadlock_detected holds", true);
+}
