@@ -94,8 +94,8 @@ int method_stop(lua_State *L, const char *method, operation what, lua_KFunction 
                 method);
     }
     *s->next = what;
-    if (what.kind ==
-        OPERATION_NOTE) { /* it can have to wait for a fault; SIGPIPE has a note, too */
+    /* A note can have to wait for a fault. A write that raises SIGPIPE has a note, too. */
+    if (what.kind == OPERATION_NOTE) {
         s->running->next_method = strcmp(method, "p:note") == 0 ? "note" : "write";
     }
     if (what.kind == OPERATION_RANDOM) {
