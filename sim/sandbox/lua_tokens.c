@@ -148,6 +148,11 @@ bool token_is_text(const source *s, const source_token *t, const char *text)
            memcmp(s->text + t->at + 1, text, t->size - 2) == 0;
 }
 
+bool tokens_are_equal(const source *s, const source_token *a, const source_token *b)
+{
+    return a->size == b->size && memcmp(s->text + a->at, s->text + b->at, a->size) == 0;
+}
+
 size_t source_line_start(const source *s, int line)
 {
     size_t at = 0;

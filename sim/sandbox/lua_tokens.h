@@ -41,6 +41,8 @@ bool token_is(const source *s, const source_token *t, const char *text);
 bool token_is_any(const source *s, const source_token *t, const char *const *texts);
 /* Is the token a string with this text between its quotation marks? */
 bool token_is_text(const source *s, const source_token *t, const char *text);
+/* Do the two tokens have the same characters? */
+bool tokens_are_equal(const source *s, const source_token *a, const source_token *b);
 /* Is the token a name before `=`? */
 bool token_is_assigned(const source *s, const source_token *name);
 /* Is the token the dot or colon before a field or method? `..` is two tokens. */

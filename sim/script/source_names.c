@@ -334,9 +334,7 @@ static bool is_called_without(const source *s, const source_token *function, con
 {
     source_token t, open;
     for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
-        if (t.is_name && t.size == function->size &&
-            memcmp(s->text + t.at, s->text + function->at, t.size) == 0 &&
-            next_token(s, t.at + t.size, &open) &&
+        if (t.is_name && tokens_are_equal(s, &t, function) && next_token(s, t.at + t.size, &open) &&
             (token_is(s, &open, "(") || token_is(s, &open, "{")) && !lists(s, &open, name)) {
             return true;
         }

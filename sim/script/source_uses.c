@@ -488,9 +488,7 @@ bool source_fills_one_list(const source *s, const char *name)
         }
         if (token_is(s, &t, name) && token_is(s, &before[0], "=") && token_is(s, &before[1], "]") &&
             !appends) {
-            if (list.size > 0 &&
-                (list.size != indexed.size ||
-                 memcmp(s->text + list.at, s->text + indexed.at, list.size) != 0)) {
+            if (list.size > 0 && !tokens_are_equal(s, &list, &indexed)) {
                 return false;
             }
             list = indexed;
